@@ -1,9 +1,10 @@
 //! Tests what the editor shows about the ordinary mistakes of a first program.
 
-use paxos_program::playground::console;
+use paxos_program::playground::{console, outcome};
 use paxos_sim::simulation::Names;
 use paxos_ui::state::program::{CodeAction, Document};
 use paxos_view::view::events::{has_row, sentence};
+use paxos_view::view::table::Tone;
 use serde_json::{Value, json};
 
 use crate::protocol::{FOLDER, catalog, example, with_code, with_document};
@@ -239,4 +240,24 @@ fn the_run_without_faults_stays_the_counterexample_to_termination() {
         text.contains("It stops early.") && !text.contains("goes on"),
         "{text}"
     );
+}
+
+#[test]
+fn after_a_stall_is_fixed_run_shows_the_code_working() {
+    for (id, right, wrong) in [
+        ("paxos", "n >= promised", "n >= promised + 1"),
+        ("raft", "[server] >= index", "[server] > index"),
+    ] {
+        let mut user = example(id);
+        user.retype(right, wrong);
+        user.open_counterexample();
+        assert!(!user.page.replays_earlier_stall(), "{id}");
+        user.retype(wrong, right);
+        assert!(user.page.replays_earlier_stall(), "{id}");
+        user.code(CodeAction::Run);
+        user.wait_until("the run succeeds", |user| {
+            matches!(outcome(user.run().cluster()), Some((_, Tone::Chosen)))
+        });
+        assert!(!user.page.replays_earlier_stall(), "{id}");
+    }
 }

@@ -34,6 +34,9 @@ pub fn banner(page: &Page) -> Html {
             return busy("The code has changed. Updating the run…");
         }
         (None, true) if page.is_loading() => return busy("Loading the run…"),
+        (None, true) if page.replays_earlier_stall() => {
+            return html! { <p class="rules-off">{ "This schedule is from before your edit. Press Run to try the new code." }</p> };
+        }
         (None, true) => return Html::default(),
         (Some(_), true) => "The code has an error. This is the last run that worked.",
         (Some(_), false) => "The code has an error, so there is no run yet.",

@@ -200,7 +200,7 @@ impl Page {
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_manual()
             && self.program().uses_timers()
-            && self.verdict().kind == "passed";
+            && (self.verdict().kind == "passed" || self.replays_earlier_stall());
         let editor = &mut self.editor;
         match action {
             CodeAction::Open(document, autoplays) => self.open_document(document, autoplays),

@@ -198,9 +198,23 @@ impl Page {
         }
     }
 
-    /// Returns the shown run with the commands and notes restored that earlier code edits have dropped. If the user has
-    /// changed the run since, returns it as it is.
+    /// Returns whether the shown run was a liveness counterexample until the code was edited. Its script delivers only
+    /// the messages of the earlier code, so it can look stuck even if the code is now correct.
+    pub fn replays_earlier_stall(&self) -> bool {
+        self.unabridged_run().and_then(violated_by).is_some()
+            && violated_by(self.session.borrow().run()).is_none()
+    }
+
+    /// Returns the run to replay with edited code.
     fn intended_run(&self) -> Run {
+        self.unabridged_run()
+            .unwrap_or(self.session.borrow().run())
+            .clone()
+    }
+
+    /// Returns the shown run with the commands and notes restored that earlier code edits have dropped, unless the user
+    /// has changed the run since.
+    fn unabridged_run(&self) -> Option<&Run> {
         let session = self.session.borrow();
         let shown = session.run();
         let is_shown = |run: &Run| {
@@ -209,10 +223,8 @@ impl Page {
                 && run.commands().count() == shown.commands().count()
                 && run.scenario().places == shown.scenario().places
         };
-        match self.editor.abridged.as_deref() {
-            Some([whole, abridged]) if is_shown(abridged) => whole.clone(),
-            _ => shown.clone(),
-        }
+        let [whole, abridged] = self.editor.abridged.as_deref()?;
+        is_shown(abridged).then_some(whole)
     }
 
     /// Shows the run that was replayed with the edited code. If it has another id, the code needs other processes, and
