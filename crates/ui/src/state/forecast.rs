@@ -71,10 +71,9 @@ pub(super) struct ForecastCache(Cell<Option<Cached>>);
 type Cached = (Key, Arc<Story>, Rc<Forecast>);
 
 impl ForecastCache {
-    /// Discards the forecast. Only a program's future can change while the key stays the same.
-    #[allow(dead_code)]
-    pub(super) fn clear(&self) {
-        self.0.take();
+    /// Empties the cache, and returns what it held.
+    pub(super) fn take(&self) -> Option<Cached> {
+        self.0.take()
     }
 
     /// Returns the run's forecast, from the cache if that is still valid. A run in manual delivery is simulated
@@ -84,7 +83,7 @@ impl ForecastCache {
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
         let steps = run.cluster().is_in_hand().then(|| run.end().steps);
         let key = (run.id(), run.branch().id(), last, steps);
-        let cached = self.0.take();
+        let cached = self.take();
         let cached =
             cached.filter(|(known, run_notes, _)| *known == key && run_notes == run.story());
         let forecast = cached.map_or_else(

@@ -94,7 +94,7 @@ impl Page {
         }
         self.start_forecast(runner);
         matches!(runner.poll(&runner.forecast), Poll::Ready(Some(_))).then(|| {
-            self.time.forecast.clear();
+            self.time.forecast.take();
             self.changed(|_| {})
         })
     }
@@ -131,7 +131,7 @@ impl Page {
         *self.session.borrow_mut() = session;
         clock.into_iter().for_each(|(cell, value)| cell.set(value));
         time.latest_mode.set(mode);
-        time.forecast.clear();
+        time.forecast.take();
         runner.actions.borrow_mut().push_front(action);
         None
     }
@@ -155,7 +155,7 @@ impl Page {
     /// Discards the forecast, because the run has another program.
     pub(super) fn forget_forecast(&self) {
         self.editor.runner.forecast_of.take();
-        self.time.forecast.clear();
+        self.time.forecast.take();
     }
 
     /// Returns a new revision of the page with this change.
