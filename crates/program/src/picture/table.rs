@@ -37,7 +37,8 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     let monitor = cluster.observer();
     let servers = || cluster.processes().filter(|it| !cluster.roles(it.0).client);
     let lengths = servers().filter_map(|(_, it)| it.node.status.as_ref()?.length);
-    let used = lengths.fold(monitor.slots.last(), u32::max);
+    let longest = lengths.max();
+    let used = longest.unwrap_or(0).max(monitor.slots.last());
     let most = most.clamp(1, 15);
     // A table of more than four columns ends with an empty column for the next command.
     let mut slots = ending(used + u32::from(most > 4), most);
@@ -72,7 +73,8 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     Table {
         columns: slots.iter().map(column).collect(),
         rows: servers().map(row).collect(),
-        legend: &LEGEND,
+        // Only `status()` reports entries that are not committed.
+        legend: &LEGEND[usize::from(longest.is_none())..],
         source: None,
     }
 }

@@ -261,3 +261,13 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
         assert!(!user.page.replays_earlier_stall(), "{id}");
     }
 }
+
+#[test]
+fn pasted_code_is_not_named_after_the_example_that_it_replaces() {
+    let title = |source: &str| catalog().title_of_copy(&answer("paxos", source).page.document());
+    assert_eq!(title(&case("my-raft-typo")), "My program");
+    let edited = example("paxos")
+        .source()
+        .replace("n >= promised", "n > promised");
+    assert_eq!(title(&edited), "Paxos, edited");
+}

@@ -193,7 +193,7 @@ fn random_runs_continue_in_the_background_and_then_stop() {
     user.finish_job(number, &job);
     let verdict = user.page.verdict();
     assert_eq!(verdict.headline, "No random run has broken it so far.");
-    assert_eq!(verdict.stages[1].1, "still testing: 0% of 500,000 steps…");
+    assert_eq!(verdict.stages[1].1, "more random runs: 0%…");
     assert_eq!(
         user.job().unwrap().1["text"],
         **user.page.program().source()
@@ -446,4 +446,13 @@ fn only_the_servers_that_have_committed_are_in_conflict() {
     );
     user.check();
     assert!(user.page.verdict().is_aside);
+}
+
+#[test]
+fn the_legend_offers_stored_entries_only_if_status_reports_them() {
+    let mut user = example("raft");
+    run_to(&mut user, 100);
+    assert_eq!(log_table(user.run().cluster(), 3).legend.len(), 2);
+    user.retype("function status()", "function unused()");
+    assert_eq!(log_table(user.run().cluster(), 3).legend.len(), 1);
 }

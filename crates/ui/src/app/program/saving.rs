@@ -82,14 +82,10 @@ impl Saver {
         }
         // Save under a new id, so that neither the original nor the other tab's version is overwritten.
         if document.kind == Kind::Shared || is_contested {
-            let is_example =
-                document.kind == Kind::Shared && editor.catalog.get(&document.id).is_some();
             // Edits that `restore` has brought back are saved to the same copy again.
             let copy = copy_id(page).filter(|_| !is_contested);
             let earlier = copy.as_deref().and_then(storage::saved);
-            let (id, title) = storage::new_name(
-                &(document.title.clone() + if is_example { ", edited" } else { "" }),
-            );
+            let (id, title) = storage::new_name(&editor.catalog.title_of_copy(&document));
             let (id, title) = match earlier {
                 Some(it) if [&document.source, &editor.origin.source].contains(&&it.source) => {
                     (it.id, it.title)

@@ -8,12 +8,12 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use paxos_program::playground::find_code;
+use paxos_program::playground::{find_code, is_rewrite};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::checks::Options;
-use super::document::{Document, Kind, first_run};
+use super::document::{Document, Kind, UNTITLED, first_run};
 
 /// The entries of each folder, in their order.
 #[derive(Debug, Default, Deserialize)]
@@ -152,6 +152,18 @@ impl Catalog {
     /// Looks up an entry.
     pub fn get(&self, id: &str) -> Option<&Entry> {
         self.entries().find(|it| it.id == id)
+    }
+
+    /// Returns the title for the user's copy of a document. Code that has replaced an example is not named after it.
+    pub fn title_of_copy(&self, document: &Document) -> String {
+        match self
+            .get(&document.id)
+            .filter(|_| document.kind == Kind::Shared)
+        {
+            Some(example) if is_rewrite(&example.source, &document.source) => UNTITLED.into(),
+            Some(_) => format!("{}, edited", document.title),
+            None => document.title.clone(),
+        }
     }
 
     /// Returns the example whose words are most like those of this code. A word counts more if few examples have it.

@@ -199,10 +199,13 @@ fn schedule_file(run: &Value) -> Value {
     })
 }
 
+/// The title of a program that the user has not named.
+pub(super) const UNTITLED: &str = "My program";
+
 impl Document {
     /// Creates a new program from the starter template.
     pub fn blank(is_embedded: bool) -> Self {
-        Self::of_code("My program", BLANK, is_embedded)
+        Self::of_code(UNTITLED, BLANK, is_embedded)
     }
 
     fn of_code(title: &str, source: &str, is_embedded: bool) -> Self {

@@ -7,7 +7,7 @@ use paxos_program::Program;
 use paxos_program::playground::{AgreementIn, headline};
 
 use super::catalog::Entry;
-use super::checks::{Checks, MANY_STEPS, Options, Stage};
+use super::checks::{Checks, Options, Stage};
 use super::report::{Limit, Outcome, Report};
 use crate::state::Page;
 
@@ -289,9 +289,8 @@ impl Verdict {
 fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, String)> {
     let item = |(index, stage): (usize, &Stage)| {
         let (is_background, progress) = (index == checks.graded, &stage.progress);
-        let budget = plural(MANY_STEPS, "step");
         let label = if is_background {
-            budget
+            "more random runs".into()
         } else {
             label(&stage.options)
         };
@@ -303,10 +302,7 @@ fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, St
             ),
             Some(Outcome::Violated { .. }) => ("bad", format!("✗ {label}")),
             Some(_) => ("soft", format!("? {label}")),
-            None if is_background => (
-                "soft",
-                format!("still testing: {}% of {label}…", progress.percent.min(99)),
-            ),
+            None if is_background => ("soft", format!("{label}: {}%…", progress.percent.min(99))),
             None => {
                 checks.running.as_ref().filter(|it| it.0 == index)?;
                 let count = if progress.distinct > 1 {
