@@ -271,3 +271,24 @@ fn pasted_code_is_not_named_after_the_example_that_it_replaces() {
         .replace("n >= promised", "n > promised");
     assert_eq!(title(&edited), "Paxos, edited");
 }
+
+#[test]
+fn a_stall_plays_without_reading_out_its_diagnosis_first() {
+    let mut user = with_code(&case("my-raft-typo"));
+    user.open_counterexample();
+    let opening_notes = user
+        .run()
+        .beats()
+        .iter()
+        .filter(|beat| beat.steps == 0)
+        .count();
+    assert_eq!(opening_notes, 1, "{:?}", user.captions());
+
+    let mut user = example("majorities");
+    user.open_counterexample();
+    let captions = user.captions().join("\n");
+    assert!(
+        captions.contains("The retries start") && !captions.contains("(line "),
+        "{captions}"
+    );
+}

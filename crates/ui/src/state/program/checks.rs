@@ -134,7 +134,8 @@ impl Stage {
             })
     }
 
-    /// Returns the counterexample. A progress violation comes with a note that marks where the run stalls.
+    /// Returns the counterexample. A progress violation comes with a note that marks where the run stalls,
+    /// unless it does so from the start.
     pub(super) fn counterexample(&self) -> Option<(ProgramFile, Option<(Note, Origin)>)> {
         let report = self.shown_report()?;
         let found = report.counterexample.as_ref()?;
@@ -143,7 +144,9 @@ impl Stage {
         } else {
             ("The retries start", Origin::Stall)
         };
-        let note = (report.violation() == Some(Property::Progress)).then(|| Note {
+        let has_note = report.violation() == Some(Property::Progress)
+            && (self.is_too_slow() || !report.stalls_without_faults());
+        let note = has_note.then(|| Note {
             when: When::At(
                 found.time_after(
                     report
@@ -154,7 +157,7 @@ impl Stage {
                 ),
             ),
             title: title.into(),
-            text: report.cause.clone().unwrap_or_default(),
+            text: report.brief_cause().into(),
             about: Vec::new(),
         });
         Some((found.0.clone(), note.map(|note| (note, origin))))

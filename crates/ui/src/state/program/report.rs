@@ -56,6 +56,25 @@ pub(super) struct Report {
 }
 
 impl Report {
+    /// Returns whether a run stalls from its start, with every process up.
+    pub fn stalls_without_faults(&self) -> bool {
+        self.trace.is_empty() && self.first_crashed().is_none()
+    }
+
+    /// Returns the name of the first process that crashes in the counterexample.
+    pub fn first_crashed(&self) -> Option<&str> {
+        self.counterexample
+            .as_ref()?
+            .first_target(|command| matches!(command, Command::Crash { .. }))
+    }
+
+    /// Returns the cause without its diagnosis, which is too long for a caption.
+    pub fn brief_cause(&self) -> &str {
+        let [cause, diagnosis] =
+            [&self.cause, &self.diagnosis].map(|text| text.as_deref().unwrap_or_default());
+        cause.strip_suffix(diagnosis).unwrap_or(cause).trim_end()
+    }
+
     pub fn violation(&self) -> Option<Property> {
         match self.outcome {
             Outcome::Violated { property } => Some(property),

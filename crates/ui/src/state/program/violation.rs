@@ -15,15 +15,11 @@ fn diagnose(
     property: Property,
     program: &Program,
 ) -> (&'static str, String) {
-    let (bounds, found) = (&stage.options.bounds, report.counterexample.as_ref());
-    let first = |is_wanted| found?.first_target(is_wanted);
+    let bounds = &stage.options.bounds;
     let reported = report.cause.as_deref().unwrap_or_default();
     let learners = stage.report.as_ref().and_then(|last| last.about.learners);
     let mut headline = headline(property, program);
-    let cause = match (
-        property,
-        first(|command| matches!(command, Command::Crash { .. })),
-    ) {
+    let cause = match (property, report.first_crashed()) {
         (Property::Termination, _) if learners == Some(0) => "The cluster has no learners.".into(),
         // The search has removed this crash if the run fails without it too.
         (Property::Termination, Some(down)) => {
@@ -34,7 +30,7 @@ fn diagnose(
             headline = "A command needs more than one round trip.";
             reported.into()
         }
-        (Property::Progress, None) if report.trace.is_empty() && program.takes_requests() => {
+        (Property::Progress, _) if report.stalls_without_faults() && program.takes_requests() => {
             headline = "Even without faults, a command gets no reply.";
             report.diagnosis.clone().unwrap_or_default()
         }
