@@ -65,7 +65,9 @@ export class Words {
       this.add('property', node.left.property.name, 'defined', loc.start.line).isAssigned = true;
       if (operator === '=') this.classified.add(node.left);
     } else if (isMember(node)) {
-      this.add('property', node.property.name, 'used', node.property.loc.start.line);
+      // If the object is an undeclared variable, that is the mistake.
+      const owner = this.words.get(`variable${node.object.name}`);
+      if (!owner || owner.defined) this.add('property', node.property.name, 'used', node.property.loc.start.line);
     } else if (/^(ObjectExpression|ObjectPattern|ClassBody)$/.test(type)) {
       const role = type === 'ObjectPattern' ? 'used' : 'defined';
       for (const { key, computed } of node.properties ?? node.body)

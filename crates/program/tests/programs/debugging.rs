@@ -131,6 +131,14 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
 }
 
 #[test]
+fn a_property_of_an_undeclared_variable_is_not_blamed() {
+    assert_eq!(
+        advice_on("function propose() { learn(config.quorum); }"),
+        [""; 0]
+    );
+}
+
+#[test]
 fn correct_names_are_not_taken_for_typos() {
     let examples = ["paxos", "raft", "multi-paxos", "caspaxos", "fast-paxos"]
         .map(|name| format!("../../../examples/programs/{name}"));
