@@ -34,7 +34,7 @@ use crate::property::Property;
 use crate::protocol::{Exchange, Message, Programmed, Step, describe_ticks};
 use crate::reply::Variable;
 pub use clients::Clients;
-pub use console::console;
+pub use console::{console, startup_output};
 pub use ring::reaches_majority;
 pub use table::{COMMITTED, STORED, log_table};
 pub use variables::used_variables;

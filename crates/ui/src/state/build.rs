@@ -131,6 +131,11 @@ pub trait Build {
     /// Returns whether Play pauses at the shown run's notes.
     fn plays_with_notes(&self) -> bool;
 
+    /// Returns the lines that the processes have printed before the first event.
+    fn startup_output(_: &Run) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns whether playback goes on after a script that delivers messages has ended.
     fn continues_after_script(_: &Run) -> bool {
         false

@@ -194,6 +194,17 @@ fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
 }
 
 #[test]
+fn events_lists_the_output_of_top_level_code() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        edit(&page, Some(""), "console.log('boot', me);").await;
+        wait_for_text(&page, ".console", "boot").await;
+        page.click_button("Events").await;
+        wait_for_text(&page, ".log samp", "A: boot A\nB: boot B").await;
+    });
+}
+
+#[test]
 fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;

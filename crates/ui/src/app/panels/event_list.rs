@@ -18,7 +18,7 @@ use crate::view::wrong_line::{WrongLine, wrong_line};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::throttle::use_throttled;
 use crate::app::look::Look;
-use crate::app::state::{Action, Dispatch, Mode, Playback, TimeAction};
+use crate::app::state::{Action, Build as _, Dispatch, Mode, Page, Playback, TimeAction};
 
 /// The number of past rows that are shown, unless the user asks for all.
 const PAST_ROWS: usize = 300;
@@ -90,6 +90,8 @@ fn Drawn(props: &EventListProps) -> Html {
         }
     };
     let (before, after) = (part.start, rows.len() - part.end);
+    let mut startup = Page::startup_output(run);
+    startup.retain(|line| before == 0 && lowercase(line).contains(&wanted));
     let onmore = {
         let (whole, this) = (whole.setter(), run.id());
         Callback::from(move |_: MouseEvent| whole.set(Some(this)))
@@ -113,11 +115,16 @@ fn Drawn(props: &EventListProps) -> Html {
                     <span class="count" role="status">{ format!("{} of {total}", rows.len()) }</span>
                 }
             </header>
-            if rows.is_empty() {
+            if rows.is_empty() && startup.is_empty() {
                 <p class="nothing">{ why_empty(run, total) }</p>
             }
             { more(before, &onmore) }
-            <ol ref={list} {onscroll} aria-label="Events">{ drawn.draw(&rows[part]) }</ol>
+            <ol ref={list} {onscroll} aria-label="Events">
+                if !startup.is_empty() {
+                    <li class="startup">{ "At startup" }<samp translate="no">{ startup.join("\n") }</samp></li>
+                }
+                { drawn.draw(&rows[part]) }
+            </ol>
             { more(after, &onmore) }
         </section>
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use paxos_program::Program;
 use paxos_program::playground::{
-    differing, empty_run, outcome, start_run, unmarked_outcome, violated_by,
+    differing, empty_run, outcome, start_run, startup_output, unmarked_outcome, violated_by,
 };
 
 use super::loading::program_of;
@@ -274,6 +274,10 @@ impl Build for Page {
 
     fn plays_with_notes(&self) -> bool {
         self.follows_notes() || self.shows_notes()
+    }
+
+    fn startup_output(run: &Run) -> Vec<String> {
+        startup_output(run)
     }
 
     fn continues_after_script(run: &Run) -> bool {
