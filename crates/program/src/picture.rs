@@ -36,7 +36,7 @@ use crate::reply::Variable;
 pub use clients::Clients;
 pub use console::{console, startup_output};
 pub use ring::reaches_majority;
-pub use table::{COMMITTED, STORED, log_table};
+pub use table::{COMMITTED, STORED, log_table, omission_after};
 pub use variables::used_variables;
 use variables::{BRIEF, LONG, value, vote};
 

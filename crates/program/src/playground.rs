@@ -22,8 +22,8 @@ pub use crate::explain::{Difference, explain, first_change, headline};
 pub use crate::export::export;
 pub use crate::file::check_supported;
 pub use crate::picture::{
-    COMMITTED, Clients, STORED, console, log_table, outcome, reaches_majority, startup_output,
-    unmarked_outcome, used_variables,
+    COMMITTED, Clients, STORED, console, log_table, omission_after, outcome, reaches_majority,
+    startup_output, unmarked_outcome, used_variables,
 };
 pub use crate::protocol::{Cause, Message, Programmed, Step, start_run, violated_by};
 pub use crate::remote::{Batch, Remote, Request};

@@ -57,8 +57,9 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
         Column {
             key: slot as usize,
             title: phrase![format!(
-                "{}slot {slot}",
-                if is_committed { "◆ " } else { "" }
+                "{}slot {slot}{}",
+                if is_committed { "◆ " } else { "" },
+                omission_after(slot as usize, slots.get(1).map(|&second| second as usize))
             )],
             summary: summary.into(),
             tone,
@@ -77,6 +78,11 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
         legend: &LEGEND[usize::from(longest.is_none())..],
         source: None,
     }
+}
+
+/// Returns an ellipsis if the table leaves out slots after this one. It does so only before its `second` column.
+pub fn omission_after(slot: usize, second: Option<usize>) -> &'static str {
+    if second > Some(slot + 1) { " …" } else { "" }
 }
 
 /// Returns the cell for one server and slot: the entry that `status()` reports, or else the value that the server has

@@ -152,6 +152,11 @@ fn a_long_log_is_abridged_but_its_end_still_changes() {
         text.contains("… 288 more …") && text.ends_with("get x>}]"),
         "{text}"
     );
+    let titles = log_table(run.cluster(), 3)
+        .columns
+        .into_iter()
+        .map(|column| column.title.to_string());
+    assert_eq!(Vec::from_iter(titles), ["slot 1 …", "slot 299", "slot 300"]);
     let slots = log_table(run.cluster(), 3)
         .columns
         .into_iter()

@@ -3,7 +3,9 @@
 
 use std::rc::Rc;
 
-use paxos_program::playground::{COMMITTED, Clients, STORED, log_table, reaches_majority};
+use paxos_program::playground::{
+    COMMITTED, Clients, STORED, log_table, omission_after, reaches_majority,
+};
 use yew::prelude::*;
 
 use crate::Active;
@@ -46,9 +48,17 @@ impl LogReader for Clients {
         let column =
             |it: &Column| html! { <col class={(!it.summary.is_empty()).then_some("gap")} /> };
         let sign = |(class, (sign, meaning)): (&'static str, (&str, &str))| html! { <span {class}><i>{ sign }</i>{ meaning }</span> };
+        let second = table.columns.get(1).map(|column| column.key);
         let grid = Grid {
             columns: table.columns.iter().map(column).collect(),
-            head: ("slot".into(), table.columns.iter().map(head).collect()),
+            head: (
+                "slot".into(),
+                table
+                    .columns
+                    .iter()
+                    .map(|column| head(column, second))
+                    .collect(),
+            ),
             rows: table.rows.iter().map(row).collect(),
             legend: table
                 .legend
@@ -74,7 +84,7 @@ impl LogReader for Clients {
     }
 }
 
-fn head(column: &Column) -> Html {
+fn head(column: &Column, second: Option<usize>) -> Html {
     let (class, says) = match column.tone {
         _ if !column.summary.is_empty() => ("gap", &*column.summary),
         Tone::Chosen => ("chosen", "committed"),
@@ -82,7 +92,7 @@ fn head(column: &Column) -> Html {
     };
     html! {
         <th scope="col" {class} data-slot={column.key.to_string()}>
-            { column.key }<span class={(class != "gap").then_some("unseen")}>{ ": " }{ says }</span>
+            { column.key }<span class={(class != "gap").then_some("unseen")}>{ ": " }{ says }</span>{ omission_after(column.key, second) }
         </th>
     }
 }
