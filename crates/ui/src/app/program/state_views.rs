@@ -34,8 +34,8 @@ pub fn banner(page: &Page) -> Html {
             return busy("The code has changed. Updating the run…");
         }
         (None, true) if page.is_loading() => return busy("Loading the run…"),
-        (None, true) if page.replays_earlier_stall() => {
-            return html! { <p class="rules-off">{ "This schedule is from before your edit. Press Run to try the new code." }</p> };
+        (None, true) if page.time.mode.is_still() && page.replays_earlier_stall() => {
+            return html! { <p class="rules-off earlier">{ "This schedule is from before your edit. Press Run to try the new code." }</p> };
         }
         (None, true) => return Html::default(),
         (Some(_), true) => "The code has an error. This is the last run that worked.",
@@ -96,7 +96,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         <>
             // The event list has the output too, and leaves the stage little room.
             if !page.panels.details || page.panels.tab != Tab::Events { { output(run) } }
-            <div class="status" role="status">{ step }<p {class}>{ look.prose(&text) }</p>{ suggestions(page, dispatch, advice.moves) }</div>
+            <div class="status" role="status">{ step }<p {class} data-obstacle={(class == "obstacle").then_some("violation")}>{ look.prose(&text) }</p>{ suggestions(page, dispatch, advice.moves) }</div>
             if !has_caption {
                 <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&just_done(run)) }</p>
             }

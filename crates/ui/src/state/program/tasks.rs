@@ -274,7 +274,7 @@ impl Page {
             drop(session);
             self.feedback.notices.clear();
             self.notify(
-                format!("This code needs a different cluster, so it continues in run {number}. Your earlier run is saved."),
+                format!("This code needs a different cluster, so it continues in run {number}. The other run is saved, and opens again with code that suits its cluster."),
                 false,
             );
         }
