@@ -127,8 +127,18 @@ const repeated = (times, old, wrong) => Array.from({ length: times }, () => [old
 const MISTAKES = [
   ['deleting a vote’s `promised = n` to red', 'paxos', repeated(9, 'promised = n;\n    accepted', 'accepted'), RED],
   ['planting a bug in Raft to red', 'raft', [...BUGS, ...BUGS], RED],
-  ['a typo that stalls Paxos to its run without faults', 'paxos', repeated(5, 'n >= promised', 'n > promised'), PLAYABLE],
-  ['a typo that stalls Raft to its run without faults', 'raft', repeated(5, '[server] >= index', '[server] > index'), PLAYABLE],
+  [
+    'a typo that stalls Paxos to its run without faults',
+    'paxos',
+    repeated(5, 'n >= promised', 'n > promised'),
+    PLAYABLE,
+  ],
+  [
+    'a typo that stalls Raft to its run without faults',
+    'raft',
+    repeated(5, '[server] >= index', '[server] > index'),
+    PLAYABLE,
+  ],
 ];
 
 /** Makes each edit to the correct code, and measures how long it takes until an element matches a selector. */
