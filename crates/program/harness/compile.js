@@ -195,6 +195,8 @@ export function compile(source) {
     countsServers = false;
   /** @type {ReturnType<typeof describeCall>[]} The calls whose callee may not be a function. */
   const calls = [];
+  /** @type {{ name: string, line: number }[]} The properties of `disk` that are used as objects. */
+  const diskObjects = [];
   const isFunctionName = (/** @type {string} */ name) =>
     isPredefined(name) || bindings.some(binding => binding.name === name && binding.kind === 'function');
   const words = new Words();
@@ -203,6 +205,8 @@ export function compile(source) {
     if (!isPredefined(node.name)) words.add('variable', node.name, 'used', node.loc.start.line);
   const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
     if (node.type === 'CallExpression' && !isFunctionName(node.callee.name)) calls.push(describeCall(node, source));
+    if (node.object?.object?.name === 'disk' && !node.object.computed && !node.optional)
+      diskObjects.push({ name: node.object.property.name, line: node.loc.start.line });
     const cause = checkSyntax(node);
     words.note(node);
     mentionsValues ||= namesValue(node);
@@ -247,6 +251,7 @@ export function compile(source) {
     variables,
     functions,
     calls,
+    diskObjects,
     words,
     sent,
     entry,

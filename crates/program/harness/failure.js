@@ -3,7 +3,7 @@
 
 import { lineOf, needLiveState, refuseIfExhausted, usage } from './budget.js';
 import { builtInNamesAnd, isUnsupported } from './realm.js';
-import { show } from './show.js';
+import { own, show } from './show.js';
 import { step } from './step.js';
 
 /** Standard functions that the engine leaves out. */
@@ -42,9 +42,17 @@ function explainCall(/** @type {number | undefined} */ line = 0) {
   return names.length ? `${names.slice(0, MAX_SUSPECTS).join(' or ')} is not a function` : 'not a function';
 }
 
+/** Returns a hint if a line uses a property of `disk` that has not been set. */
+function hintAtDisk(/** @type {number | undefined} */ line) {
+  const { program, disk } = step.process;
+  const unset = program.diskObjects.find(use => use.line === line && own(disk, use.name) === undefined);
+  return unset ? `. \`disk\` starts empty, so write \`disk.${unset.name} ??= …\` at the top level` : '';
+}
+
 /** @type {(error: Error, line: number | undefined) => string} Rewrites an error of the engine to suggest a next step. */
 function explain({ message }, line) {
   if (message === 'not a function') return explainCall(line);
+  if (message.endsWith(' of undefined')) return message + hintAtDisk(line);
   const [, name] = /^'?([\w$]+)'? is not defined$/.exec(message) ?? [];
   if (!name) return message;
   return isUnsupported(name)

@@ -340,7 +340,9 @@ impl Described for Programmed {
         Some(format!(
             " {} (line {line}): {}",
             step.action_with_sender(program),
-            effects.as_deref().unwrap_or("nothing changes")
+            effects
+                .as_deref()
+                .unwrap_or("no top-level variable changes")
         ))
     }
 

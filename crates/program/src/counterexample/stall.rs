@@ -83,7 +83,8 @@ pub fn is_new(earlier: &[Traced], Traced { step, .. }: &Traced) -> bool {
 }
 
 /// Returns a delivery that keeps recurring, from soon after the run has stopped doing anything new. A reply without an
-/// effect is preferred, because the process that ignores it is the one that fails to move on.
+/// effect is preferred, because the process that ignores it is the one that fails to move on. Of several such replies,
+/// the one whose handler was reached last belongs to the phase that fails.
 fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
     let middle = (start + steps.len()) / 2;
     let shape = |traced: &Traced| {
@@ -107,10 +108,17 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
             None => counts.push((shape, 1)),
         }
     }
+    let first_run = |handler| {
+        steps.iter().position(|traced| {
+            delivered(traced.step).is_some_and(|message| message.payload.handler == handler)
+        })
+    };
     let (best, _) = counts
         .iter()
         .filter(|(_, count)| *count >= MIN_REPEATS)
-        .max()?;
+        .max_by_key(|((rank, route @ Reverse((handler, ..))), _)| {
+            (*rank, first_run(*handler), *route)
+        })?;
     let settled = (start..middle).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });
@@ -121,7 +129,8 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
 
 fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> String {
     let last = &steps[index];
-    let sends = [request_of(steps, last), Some(last)]
+    let request = request_of(steps, last);
+    let sends = [request, Some(last)]
         .into_iter()
         .flatten()
         .filter_map(|traced| {
@@ -131,6 +140,21 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
             let [from, to] = [*from, traced.process].map(|id| program.name(id));
             Some(format!("{from} sends {} to {to}", message.label(MAX_SHOWN)))
         });
+    let exchange = format!(
+        "This exchange repeats: {}.",
+        Vec::from_iter(sends).join(", and ")
+    );
+    // What a caller does with a result is hidden in its local variables, so describe the handler that it called.
+    let is_result = delivered(last.step)
+        .is_some_and(|message| program.handlers[message.payload.handler].is_result);
+    if let Some(Traced { step, .. }) = request.filter(|_| is_result) {
+        return format!(
+            "{exchange} The call of {} gets that result from {}.{}",
+            named(last.step),
+            named(step),
+            exit(step)
+        );
+    }
     let changed = Vec::from_iter(
         last.step
             .changes
@@ -144,8 +168,7 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
         _ => format!("changes {}", list(&changed)),
     };
     format!(
-        "This exchange repeats: {}. There, {} {effect}.{}",
-        Vec::from_iter(sends).join(", and "),
+        "{exchange} There, {} {effect}.{}",
         named(last.step),
         exit(last.step)
     )

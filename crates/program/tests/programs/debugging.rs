@@ -179,6 +179,18 @@ fn a_repeating_exchange_is_shown_once_and_ends_at_its_handler() {
 }
 
 #[test]
+fn retries_are_blamed_on_the_phase_that_fails() {
+    let source = sample("await-paxos.js").replace("n < disk.promised", "n <= disk.promised");
+    assert_mentions(
+        stalled(&source).diagnosis.as_deref(),
+        &[
+            "AcceptResult({ok: false})",
+            "from `receiveAccept` (line 40). It returns at line 41.",
+        ],
+    );
+}
+
+#[test]
 fn a_stall_has_no_fault_that_it_does_not_need() {
     let report = stalled(&case("my-raft-typo"));
     assert_eq!((report.property, report.steps), ("progress", Some(0)));
@@ -207,6 +219,10 @@ fn an_exception_suggests_the_next_step() {
         (
             in_propose("console.log(new Date().toLocaleTimeString())"),
             "`toLocaleTimeString` is standard JavaScript, but is not supported",
+        ),
+        (
+            in_propose("disk.seen = []; disk.seen.push(disk.log.length)"),
+            "of undefined. `disk` starts empty, so write `disk.log ??= …`",
         ),
         (
             in_propose("btoa(value)"),
