@@ -91,6 +91,14 @@ function labelsOf(/** @type {string} */ key) {
   return known;
 }
 
+/** The label of an object's only field, if the brief form omits it. The field would otherwise pass for the object. */
+export function soleLabel(/** @type {object} */ object) {
+  const names = keys(object);
+  if (names.length !== 1) return '';
+  const [label, briefLabel] = labelsOf(names[0]);
+  return briefLabel ? '' : label;
+}
+
 /** Writes one value in both forms. */
 class TextWriter {
   /**
