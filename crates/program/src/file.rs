@@ -118,11 +118,31 @@ impl ProgramFile {
         source: &str,
         traits: Traits,
     ) -> Result<Self, ProgramError> {
-        let mut processes = match traits.uses_servers {
+        let processes = match traits.uses_servers {
             true => servers(3),
             false => cluster(2, 3, 1),
         };
-        let (first, second) = (processes[0].name.clone(), processes[1].name.clone());
+        Ok(Self {
+            has_scenario: false,
+            ..Self::with_default_script(name, source, traits, processes)?
+        })
+    }
+
+    /// Creates a file in which these processes run the default scenario's script. Commands need a client to retry
+    /// them, so one is added if there is none.
+    pub(crate) fn with_default_script(
+        name: &str,
+        source: &str,
+        traits: Traits,
+        mut processes: Vec<ProcessSpec>,
+    ) -> Result<Self, ProgramError> {
+        if traits.takes_requests && !processes.iter().any(|spec| spec.roles.client) {
+            processes.push(ProcessSpec {
+                name: "Ann".into(),
+                roles: Roles::CLIENT,
+            });
+        }
+        let proposers = processes.iter().filter(|spec| spec.roles.proposer);
         let proposals = match traits {
             Traits {
                 has_entry: false,
@@ -133,15 +153,17 @@ impl ProgramFile {
                 takes_requests: true,
                 ..
             } => {
-                processes.push(ProcessSpec {
-                    name: "Ann".into(),
-                    roles: Roles::CLIENT,
-                });
-                ["set x 1", "add x 2", "get x"]
-                    .map(|command| (0, "Ann", command))
-                    .into()
+                let clients = processes.iter().filter(|spec| spec.roles.client);
+                Vec::from_iter(clients.take(1).flat_map(|spec| {
+                    ["set x 1", "add x 2", "get x"].map(|command| (0, &*spec.name, command))
+                }))
             }
-            _ => vec![(0, &*first, VALUES[0]), (100, &*second, VALUES[1])],
+            _ => Vec::from_iter(
+                proposers
+                    .zip([0, 100])
+                    .zip(VALUES)
+                    .map(|((spec, at), value)| (at, &*spec.name, value)),
+            ),
         };
         let script = proposals.iter().map(|(at, process, value)| json!({"at": at, "do": "propose", "process": process, "value": value}));
         let stem = name.rsplit(['/', '\\']).next().unwrap_or(name);
@@ -159,12 +181,8 @@ impl ProgramFile {
                 ("until", json!(UNTIL)),
             ]);
         }
-        let file = Self::read(name, write(&processes, source, &fields), None);
-        let file = file.map_err(|why| ProgramError::new(name, None, why))?;
-        Ok(Self {
-            has_scenario: false,
-            ..file
-        })
+        Self::read(name, write(&processes, source, &fields), None)
+            .map_err(|why| ProgramError::new(name, None, why))
     }
 
     /// Returns the file with the default scenario for `traits`, unless the user has written a scenario.

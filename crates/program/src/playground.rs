@@ -51,6 +51,11 @@ pub fn empty_run() -> Run<Programmed> {
     run.expect("there is no code that could fail")
 }
 
+/// Returns a file without code, which has the default script for a loaded program and its cluster.
+pub fn default_file(program: &Program) -> Result<ProgramFile, ProgramError> {
+    ProgramFile::with_default_script(&program.file, "", program.traits, program.processes.clone())
+}
+
 impl ProgramFile {
     /// Returns the program's code.
     #[doc(hidden)]

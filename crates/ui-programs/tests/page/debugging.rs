@@ -1,6 +1,7 @@
 //! Tests what the editor shows about the ordinary mistakes of a first program.
 
-use paxos_program::playground::{console, outcome};
+use paxos_program::playground::{console, outcome, used_variables};
+use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::Names;
 use paxos_ui::state::program::{CodeAction, Document};
 use paxos_view::view::events::{has_row, sentence};
@@ -254,7 +255,12 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
         assert!(!user.page.replays_earlier_stall(), "{id}");
         user.retype(wrong, right);
         assert!(user.page.replays_earlier_stall(), "{id}");
+        let cluster = user.run().scenario().setup.processes.clone();
         user.code(CodeAction::Run);
+        assert!(
+            user.run().scenario().setup.processes.starts_with(&cluster),
+            "{id}"
+        );
         user.wait_until("the run succeeds", |user| {
             matches!(outcome(user.run().cluster()), Some((_, Tone::Chosen)))
         });
@@ -291,4 +297,22 @@ fn a_stall_plays_without_reading_out_its_diagnosis_first() {
         captions.contains("The retries start") && !captions.contains("(line "),
         "{captions}"
     );
+}
+
+#[test]
+fn an_object_with_one_field_keeps_its_name_on_a_card() {
+    for (object, brief) in [
+        ("{ sender: null }", "sender: null"),
+        ("{ A: 1 }", "A: 1"),
+        ("{ n: 1, value }", "1 x"),
+    ] {
+        let mut user = with_code(&format!(
+            "let replies; function propose(value) {{ replies = {object}; }}"
+        ));
+        user.finish();
+        assert_eq!(
+            &*used_variables(user.run().cluster(), ProcessId(0))[0].brief,
+            brief
+        );
+    }
 }

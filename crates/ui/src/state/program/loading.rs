@@ -10,8 +10,8 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use paxos_program::playground::{
-    Difference, Remote, check_supported, explain, first_change, hunks, start_run, translate,
-    violated_by,
+    Difference, Remote, check_supported, default_file, explain, first_change, hunks, start_run,
+    translate, violated_by,
 };
 use paxos_program::{Program, ProgramError, ProgramFile};
 
@@ -240,8 +240,16 @@ async fn open_link(
 }
 
 /// Opens the code's default run.
-pub(super) async fn open_default(remote: &Remote, source: &Rc<str>) -> Result<Run, ProgramError> {
+async fn open_default(remote: &Remote, source: &Rc<str>) -> Result<Run, ProgramError> {
     start_file(remote, &ProgramFile::parse("program", "")?, source).await
+}
+
+/// Opens the default run of a loaded program, which keeps its cluster.
+pub(super) async fn open_default_of(
+    remote: &Remote,
+    program: &Program,
+) -> Result<Run, ProgramError> {
+    start_file(remote, &default_file(program)?, program.source()).await
 }
 
 /// Starts a file's scenario with this code in place of its own. Without a scenario, the code gets its default one.

@@ -112,15 +112,12 @@ impl Page {
         }));
     }
 
-    /// Loads and starts the code's default run, in timed delivery.
+    /// Loads and starts the code's default run on the shown cluster, in timed delivery.
     pub(super) fn load_usual_run(&mut self) {
-        let (remote, source) = (
-            self.editor.runner.remote.clone(),
-            self.editor.settled.clone(),
-        );
+        let (remote, program) = (self.editor.runner.remote.clone(), self.program());
         self.run_urgently(Box::pin(async move {
             Some(Loaded::Scenario(
-                loading::open_default(&remote, &source).await,
+                loading::open_default_of(&remote, &program).await,
                 false,
             ))
         }));
