@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 use super::traced::Traced;
 use crate::program::Program;
 use crate::protocol::{Cause, Message, Step};
+use crate::reply::Handler;
 use crate::words::{MAX_SHOWN, count, list};
 
 /// An exchange repeats if the second half of the steps has it this often.
@@ -46,6 +47,11 @@ fn delivered(step: &Step) -> Option<&Message> {
         Cause::Delivery(_, message) => Some(message),
         _ => None,
     }
+}
+
+/// Returns the index of the handler to which a step delivers a message.
+fn handler_of(step: &Step) -> Option<usize> {
+    Some(delivered(step)?.payload.handler)
 }
 
 fn has_effect(step: &Step) -> bool {
@@ -109,9 +115,9 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
         }
     }
     let first_run = |handler| {
-        steps.iter().position(|traced| {
-            delivered(traced.step).is_some_and(|message| message.payload.handler == handler)
-        })
+        steps
+            .iter()
+            .position(|traced| handler_of(traced.step) == Some(handler))
     };
     let (best, _) = counts
         .iter()
@@ -144,33 +150,34 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
         "This exchange repeats: {}.",
         Vec::from_iter(sends).join(", and ")
     );
-    // What a caller does with a result is hidden in its local variables, so describe the handler that it called.
-    let is_result = delivered(last.step)
-        .is_some_and(|message| program.handlers[message.payload.handler].is_result);
-    if let Some(Traced { step, .. }) = request.filter(|_| is_result) {
-        return format!(
-            "{exchange} The call of {} gets that result from {}.{}",
-            named(last.step),
-            named(step),
-            exit(step)
-        );
-    }
-    let changed = Vec::from_iter(
-        last.step
-            .changes
-            .iter()
-            .take(MAX_NAMED)
-            .map(|(name, _)| format!("`{name}`")),
-    );
-    let effect = match (&changed[..], last.step.messages.is_empty()) {
-        ([], true) => "changes nothing and sends nothing".into(),
-        ([], false) => "changes nothing".into(),
-        _ => format!("changes {}", list(&changed)),
+    let changed = last.step.changes.iter().take(MAX_NAMED);
+    let changed = Vec::from_iter(changed.map(|(name, _)| format!("`{name}`")));
+    let changes = (!changed.is_empty()).then(|| format!("changes {}", list(&changed)));
+    let handler = handler_of(last.step).map(|index| &program.handlers[index]);
+    let result = handler.filter(|handler| handler.is_result);
+    let Some(called) = result.and_then(|result| program.receiver(&result.name)) else {
+        let effect = changes
+            .as_deref()
+            .unwrap_or(if last.step.messages.is_empty() {
+                "changes nothing and sends nothing"
+            } else {
+                "changes nothing"
+            });
+        let (handler, exit) = (named(last.step), exit(last.step));
+        return format!("{exchange} There, {handler} {effect}.{exit}");
     };
+    // What a caller does with a result is mostly hidden in its local variables, so describe the handler that it called.
+    // If that handler has awaited, the step that sends its result has only resumed it.
+    let Handler { name, line, .. } = &program.handlers[called];
+    let exit = request
+        .filter(|traced| handler_of(traced.step) == Some(called))
+        .map(|traced| exit(traced.step));
+    let changes = changes.map(|changes| format!(" The caller {changes}."));
     format!(
-        "{exchange} There, {} {effect}.{}",
-        named(last.step),
-        exit(last.step)
+        "{exchange} That result comes from {}.{}{}",
+        with_line(name, *line),
+        exit.unwrap_or_default(),
+        changes.unwrap_or_default()
     )
 }
 
@@ -185,9 +192,7 @@ fn describe_end(program: &Program, steps: &[Traced]) -> Vec<String> {
         format!("Nothing changes after {name} {action} (line {line}).")
     });
     let idle = (1..program.handlers.len()).filter_map(|handler| {
-        let is_call = |step: &&Step| {
-            delivered(step).is_some_and(|message| message.payload.handler == handler)
-        };
+        let is_call = |step: &&Step| handler_of(step) == Some(handler);
         let calls = Vec::from_iter(steps.iter().map(|traced| traced.step).filter(is_call));
         let first = calls
             .first()
@@ -203,11 +208,7 @@ fn describe_end(program: &Program, steps: &[Traced]) -> Vec<String> {
 }
 
 fn never_ran(program: &Program, steps: &[Traced]) -> Option<String> {
-    let ran = Vec::from_iter(
-        steps
-            .iter()
-            .filter_map(|traced| Some(delivered(traced.step)?.payload.handler)),
-    );
+    let ran = Vec::from_iter(steps.iter().filter_map(|traced| handler_of(traced.step)));
     // The handlers of clients' messages have the name of the entry point.
     let unused = program
         .handlers

@@ -191,6 +191,19 @@ fn retries_are_blamed_on_the_phase_that_fails() {
 }
 
 #[test]
+fn a_result_is_traced_to_the_called_handler_even_if_that_awaits() {
+    let source = "let tries = 0;
+        async function propose(value) {
+          while (!await call(acceptors[0], 'Ask')) tries++;
+          learn(value);
+        }
+        async function receiveAsk() { return await call(acceptors[1], 'Check'); }
+        function receiveCheck() { return false; }";
+    let diagnosis = stalled(source).diagnosis.unwrap();
+    assert_eq!(diagnosis, "");
+}
+
+#[test]
 fn a_stall_has_no_fault_that_it_does_not_need() {
     let report = stalled(&case("my-raft-typo"));
     assert_eq!((report.property, report.steps), ("progress", Some(0)));
