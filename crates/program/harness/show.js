@@ -91,14 +91,6 @@ function labelsOf(/** @type {string} */ key) {
   return known;
 }
 
-/** The label of an object's only field, if the brief form omits it. The field would otherwise pass for the object. */
-export function soleLabel(/** @type {object} */ object) {
-  const names = keys(object);
-  if (names.length !== 1) return '';
-  const [label, briefLabel] = labelsOf(names[0]);
-  return briefLabel ? '' : label;
-}
-
 /** Writes one value in both forms. */
 class TextWriter {
   /**
@@ -189,7 +181,8 @@ class TextWriter {
     const field = (/** @type {string} */ key) => {
       const [label, briefLabel] = labelsOf(key),
         item = write(own(value, key));
-      return { text: label + item.text, brief: briefLabel + item.brief };
+      // Without its name, an object's only field would pass for the object.
+      return { text: label + item.text, brief: (names.length === 1 ? label : briefLabel) + item.brief };
     };
     if (value instanceof Set || value instanceof Map)
       add([...value], value instanceof Map ? entry : write, this.arrange);

@@ -2,7 +2,7 @@
 // Lists the variables of a process for people. The fields of objects that stay in place count as variables.
 
 import { boundParts, getPrototypeOf, intrinsics, isObject, keys } from './realm.js';
-import { className, own, showBoth, soleLabel } from './show.js';
+import { className, own, showBoth } from './show.js';
 import { expectChanges } from './snapshot.js';
 
 /** @param {any} value */
@@ -50,7 +50,7 @@ export function listVariables({ program, scope, disk, receivers, privateFields }
     if (isFixed && typeof value === 'function' && (intrinsics.has(value) || isBare(value))) return;
     if (!isFixed || !isRecord(value)) {
       const { text, brief } = showBoth(value, isLog);
-      return void rows.push([name, text, isRecord(value) ? soleLabel(value) + brief : brief]);
+      return void rows.push([name, text, brief]);
     }
     if (listed.has(value)) return;
     listed.add(value);

@@ -304,6 +304,7 @@ fn an_object_with_one_field_keeps_its_name_on_a_card() {
     for (object, brief) in [
         ("{ sender: null }", "sender: null"),
         ("{ A: 1 }", "A: 1"),
+        ("[{ sender: null }, [2]]", "(sender: null) (2)"),
         ("{ n: 1, value }", "1 x"),
     ] {
         let mut user = with_code(&format!(
