@@ -184,6 +184,17 @@ function describeCall({ callee, loc }, source) {
   };
 }
 
+/**
+ * Describes a property access for the error that it causes if its object is undefined. A computed `key` is undefined.
+ * @param {import('./scopes.js').Node} node
+ */
+function describeAccess(node) {
+  const keyOf = (/** @type {import('./scopes.js').Node} */ { computed, property }) =>
+    computed ? undefined : String(property.name);
+  const { object, loc } = node;
+  return { line: loc.start.line, key: keyOf(node), onDisk: object.object?.name === 'disk' && keyOf(object) };
+}
+
 /** @param {string} source */
 export function compile(source) {
   const tree = parseProgram(source);
@@ -195,8 +206,8 @@ export function compile(source) {
     countsServers = false;
   /** @type {ReturnType<typeof describeCall>[]} The calls whose callee may not be a function. */
   const calls = [];
-  /** @type {{ name: string, line: number }[]} The properties of `disk` that are used as objects. */
-  const diskObjects = [];
+  /** @type {ReturnType<typeof describeAccess>[]} The property accesses whose object may be undefined. */
+  const accesses = [];
   const isFunctionName = (/** @type {string} */ name) =>
     isPredefined(name) || bindings.some(binding => binding.name === name && binding.kind === 'function');
   const words = new Words();
@@ -205,8 +216,8 @@ export function compile(source) {
     if (!isPredefined(node.name)) words.add('variable', node.name, 'used', node.loc.start.line);
   const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
     if (node.type === 'CallExpression' && !isFunctionName(node.callee.name)) calls.push(describeCall(node, source));
-    if (node.object?.object?.name === 'disk' && !node.object.computed && !node.optional)
-      diskObjects.push({ name: node.object.property.name, line: node.loc.start.line });
+    if (node.type === 'MemberExpression' && !node.optional && node.object.name !== 'disk')
+      accesses.push(describeAccess(node));
     const cause = checkSyntax(node);
     words.note(node);
     mentionsValues ||= namesValue(node);
@@ -251,7 +262,7 @@ export function compile(source) {
     variables,
     functions,
     calls,
-    diskObjects,
+    accesses,
     words,
     sent,
     entry,

@@ -42,17 +42,22 @@ function explainCall(/** @type {number | undefined} */ line = 0) {
   return names.length ? `${names.slice(0, MAX_SUSPECTS).join(' or ')} is not a function` : 'not a function';
 }
 
-/** Returns a hint if a line uses a property of `disk` that has not been set. */
-function hintAtDisk(/** @type {number | undefined} */ line) {
-  const { program, disk } = step.process;
-  const unset = program.diskObjects.find(use => use.line === line && own(disk, use.name) === undefined);
-  return unset ? `. \`disk\` starts empty, so write \`disk.${unset.name} ??= …\` at the top level` : '';
+/** @type {(message: string, line: number | undefined) => string} Returns a hint if only an unset property of `disk` can be the undefined object. */
+function hintAtDisk(message, line) {
+  const { program, disk } = step.process,
+    onLine = program.accesses.filter(access => access.line === line),
+    named = onLine.filter(({ key }) => message.includes(`'${key}'`));
+  const suspects = named.length ? named : onLine.filter(({ key }) => !key);
+  const [unset] = suspects.flatMap(({ onDisk }) => (onDisk && own(disk, onDisk) === undefined ? [onDisk] : []));
+  return unset && suspects.every(({ onDisk }) => onDisk)
+    ? `. \`disk\` starts empty, so write \`disk.${unset} ??= …\` at the top level`
+    : '';
 }
 
 /** @type {(error: Error, line: number | undefined) => string} Rewrites an error of the engine to suggest a next step. */
 function explain({ message }, line) {
   if (message === 'not a function') return explainCall(line);
-  if (message.endsWith(' of undefined')) return message + hintAtDisk(line);
+  if (message.endsWith(' of undefined')) return message + hintAtDisk(message, line);
   const [, name] = /^'?([\w$]+)'? is not defined$/.exec(message) ?? [];
   if (!name) return message;
   return isUnsupported(name)

@@ -261,6 +261,25 @@ fn an_exception_suggests_the_next_step() {
 }
 
 #[test]
+fn disk_is_blamed_only_for_its_own_undefined_objects() {
+    for (code, is_blamed) in [
+        ("disk.votes[me] = 1", true),
+        ("disk.log[disk.log.length - 1].term", true),
+        ("disk.vote ? disk.vote.n : best.value", false),
+        ("disk.vote ? disk.vote.n : best.n", false),
+        ("disk.vote ? disk.vote[0] : best[0]", false),
+    ] {
+        let source = format!("let best; function propose() {{ {code}; }}");
+        let cause = test(&source, &json!({"steps": 100})).unwrap().cause;
+        assert_mentions(cause.as_deref(), &["of undefined"]);
+        assert_eq!(cause.unwrap().contains("starts empty"), is_blamed, "{code}");
+    }
+    let at_top_level = "disk.log.push(1); function propose() {}";
+    let error = test(at_top_level, &json!({"steps": 100})).unwrap_err();
+    assert_mentions(Some(&error.cause), &["write `disk.log ??= …`"]);
+}
+
+#[test]
 fn liveness_is_tested_after_a_long_search_has_used_up_the_budget() {
     let (source, bounds) = (
         sample("nack-retry.js"),
