@@ -6,10 +6,10 @@ use std::rc::Rc;
 use paxos_scenario::scenario::fields::{Field, Read, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
 use paxos_scenario::scenario::sniff::is_json;
-use paxos_scenario::scenario::{Narration, Scenario, ScenarioError, When, limits};
+use paxos_scenario::scenario::{Narration, Place, Scenario, ScenarioError, When, limits};
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
-use paxos_sim::simulation::ProcessSpec;
+use paxos_sim::simulation::{ProcessSpec, Setup};
 use serde_json::{Value, json};
 
 use crate::engine::Engine;
@@ -137,10 +137,13 @@ impl ProgramFile {
         mut processes: Vec<ProcessSpec>,
     ) -> Result<Self, ProgramError> {
         if traits.takes_requests && !processes.iter().any(|spec| spec.roles.client) {
-            processes.push(ProcessSpec {
-                name: "Ann".into(),
-                roles: Roles::CLIENT,
-            });
+            let setup = Setup {
+                processes,
+                ..Setup::default()
+            };
+            let mut scenario = Scenario::new(setup, Vec::new());
+            scenario.add(Roles::CLIENT, Place { x: 0.0, y: 0.0 });
+            processes = scenario.setup.processes;
         }
         let proposers = processes.iter().filter(|spec| spec.roles.proposer);
         let proposals = match traits {

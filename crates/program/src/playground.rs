@@ -51,9 +51,16 @@ pub fn empty_run() -> Run<Programmed> {
     run.expect("there is no code that could fail")
 }
 
-/// Returns a file without code, which has the default script for a loaded program and its cluster.
-pub fn default_file(program: &Program) -> Result<ProgramFile, ProgramError> {
-    ProgramFile::with_default_script(&program.file, "", program.traits, program.processes.clone())
+/// Returns a file without code, which has the default script for a loaded program and its cluster. These `clients` join
+/// the cluster unless their names are taken.
+pub fn default_file(
+    program: &Program,
+    mut clients: Vec<ProcessSpec>,
+) -> Result<ProgramFile, ProgramError> {
+    let own = &program.processes;
+    clients.retain(|client| own.iter().all(|process| process.name != client.name));
+    let processes = [own.clone(), clients].concat();
+    ProgramFile::with_default_script(&program.file, "", program.traits, processes)
 }
 
 impl ProgramFile {

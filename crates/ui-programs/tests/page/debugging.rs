@@ -1,6 +1,7 @@
 //! Tests what the editor shows about the ordinary mistakes of a first program.
 
-use paxos_program::playground::{console, outcome, used_variables};
+use paxos_program::playground::{console, default_file, outcome, used_variables};
+use paxos_program::{ProgramFile, QuickJs};
 use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::Names;
 use paxos_ui::state::program::{CodeAction, Document};
@@ -243,6 +244,25 @@ fn the_run_without_faults_stays_the_counterexample_to_termination() {
     );
 }
 
+fn clients(user: &User) -> Vec<String> {
+    let processes = user.run().scenario().setup.processes.clone();
+    let clients = processes.iter().filter(|process| process.roles.client);
+    clients.map(|client| client.name.to_string()).collect()
+}
+
+#[test]
+fn a_default_client_does_not_take_the_name_of_a_server() {
+    let roles = ["proposer", "acceptor", "learner"];
+    let servers = ["Ann", "B", "C"].map(|id| json!({"id": id, "roles": roles}));
+    let file = json!({"version": 1, "processes": servers, "script": [], "program": "function request(command) { reply(command, 0); }"});
+    let file = ProgramFile::parse("mine.json", &file.to_string()).unwrap();
+    let program = file.load(QuickJs::start()).unwrap();
+    let default = default_file(&program, Vec::new()).unwrap();
+    let processes = &default.written_scenario().unwrap().setup.processes;
+    let names = Vec::from_iter(processes.iter().map(|process| &*process.name));
+    assert_eq!(names, ["Ann", "B", "C", "Ben"]);
+}
+
 #[test]
 fn after_a_stall_is_fixed_run_shows_the_code_working() {
     for (id, right, wrong) in [
@@ -250,6 +270,7 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
         ("raft", "[server] >= index", "[server] > index"),
     ] {
         let mut user = example(id);
+        let own_clients = clients(&user);
         user.retype(right, wrong);
         user.open_counterexample();
         assert!(!user.page.replays_earlier_stall(), "{id}");
@@ -261,6 +282,7 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
             user.run().scenario().setup.processes.starts_with(&cluster),
             "{id}"
         );
+        assert_eq!(clients(&user), own_clients, "{id}");
         user.wait_until("the run succeeds", |user| {
             matches!(outcome(user.run().cluster()), Some((_, Tone::Chosen)))
         });

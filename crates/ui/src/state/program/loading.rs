@@ -20,7 +20,7 @@ use super::document::{RunOrigin, Stored};
 use super::origins::{origin_of, violated_property};
 use crate::history::{Position, Run, Unplayed};
 use crate::scenario::{EventNote, Narration, Note, Origin, Scenario, When, limits};
-use crate::simulation::{Command, Millis};
+use crate::simulation::{Command, Millis, ProcessSpec};
 use crate::state::capacity::exceeded_message_limit;
 use crate::state::forecast::violation;
 use crate::view::acts::next_act;
@@ -244,12 +244,13 @@ async fn open_default(remote: &Remote, source: &Rc<str>) -> Result<Run, ProgramE
     start_file(remote, &ProgramFile::parse("program", "")?, source).await
 }
 
-/// Opens the default run of a loaded program, which keeps its cluster.
+/// Opens the default run of a loaded program, which keeps its cluster and gets these clients.
 pub(super) async fn open_default_of(
     remote: &Remote,
     program: &Program,
+    clients: Vec<ProcessSpec>,
 ) -> Result<Run, ProgramError> {
-    start_file(remote, &default_file(program)?, program.source()).await
+    start_file(remote, &default_file(program, clients)?, program.source()).await
 }
 
 /// Starts a file's scenario with this code in place of its own. Without a scenario, the code gets its default one.

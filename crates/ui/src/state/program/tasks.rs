@@ -112,12 +112,25 @@ impl Page {
         }));
     }
 
-    /// Loads and starts the code's default run on the shown cluster, in timed delivery.
+    /// Loads and starts the code's default run on the shown cluster, in timed delivery. A counterexample has no clients,
+    /// so they come from the latest run that has some.
     pub(super) fn load_usual_run(&mut self) {
         let (remote, program) = (self.editor.runner.remote.clone(), self.program());
+        let clients_of = |run: &Run| {
+            let mut clients = run.scenario().setup.processes.clone();
+            clients.retain(|process| process.roles.client);
+            (shares_cluster(program_of(run), &program) && !clients.is_empty()).then_some(clients)
+        };
+        let clients = self
+            .session
+            .borrow()
+            .runs()
+            .iter()
+            .rev()
+            .find_map(clients_of);
         self.run_urgently(Box::pin(async move {
             Some(Loaded::Scenario(
-                loading::open_default_of(&remote, &program).await,
+                loading::open_default_of(&remote, &program, clients.unwrap_or_default()).await,
                 false,
             ))
         }));
