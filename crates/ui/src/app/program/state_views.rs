@@ -29,7 +29,7 @@ pub fn banner(page: &Page) -> Html {
         return html! { <p class="rules-off violated" role="status"><span class="wrong">{ text }</span></p> };
     }
     let text = match (&page.editor.problem, page.editor.has_run) {
-        (None, false) => return html! { <p class="rules-off">{ "Running the code…" }</p> },
+        (None, false) => return html! { <p class="rules-off starting">{ "Running the code…" }</p> },
         (None, true) if !page.is_current() => {
             return busy("The code has changed. Updating the run…");
         }
