@@ -1,8 +1,7 @@
 //! Turns a violation that the exhaustive search has found into a schedule for the simulator. The violation's *trace*
 //! lists its steps, each as a process and the id of its input.
 
-use std::collections::BTreeSet;
-
+use hashbrown::HashSet;
 use paxos_sim::base::ProcessId;
 
 use super::machine::{CRASH, Halt, Machine, PROPOSE};
@@ -43,11 +42,11 @@ fn follow(
 fn results(
     machine: &mut Machine,
     trace: &[(ProcessId, u32)],
-) -> Option<(BTreeSet<u32>, Vec<Property>)> {
+) -> Option<(HashSet<u32>, Vec<Property>)> {
     let mut states = Vec::from_iter(0..machine.program.processes.len() as u32);
     // The inputs that a step may have: these two, and the messages sent so far.
-    let mut possible = BTreeSet::from([PROPOSE, CRASH]);
-    let (mut learned, mut failures) = (BTreeSet::new(), Vec::new());
+    let mut possible = HashSet::<_>::from([PROPOSE, CRASH]);
+    let (mut learned, mut failures) = (HashSet::new(), Vec::new());
     for &(process, input) in trace {
         let state = &mut states[usize::from(process.0)];
         let effect = machine.step(*state, *possible.get(&input)?).ok()?;

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use hashbrown::HashMap;
 use paxos_sim::base::ProcessId;
 use serde_json::{Value, json};
 
@@ -52,7 +53,7 @@ struct Script {
     /// For each message, the selectors of its copies that are in flight.
     in_flight: BTreeMap<u32, VecDeque<Value>>,
     /// The number of messages sent so far on each route.
-    counts: BTreeMap<Route, u32>,
+    counts: HashMap<Route, u32>,
     /// The id that the simulator will give to the next message or duplicate.
     next_id: u64,
 }
@@ -98,7 +99,7 @@ impl Script {
 /// it is sent again.
 fn duplicated(moves: &[Move]) -> Vec<usize> {
     // For each message, the number of copies in flight and the index of its latest delivery.
-    let (mut copies, mut indices) = (BTreeMap::<u32, (u32, usize)>::new(), Vec::new());
+    let (mut copies, mut indices) = (HashMap::<u32, (u32, usize)>::new(), Vec::new());
     for (index, Move { act, sends }) in moves.iter().enumerate() {
         if let Act::Deliver(message) = act
             && let Some((count, latest)) = copies.get_mut(message)

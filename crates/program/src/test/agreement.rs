@@ -5,7 +5,7 @@
 //! Each step has a *label*, a number that increases along the run. A message's `origin` is the label of the step that
 //! sent it, and its `route` is its sender, its receiver and its handler.
 
-use std::collections::{BTreeMap, BTreeSet};
+use hashbrown::{HashMap, HashSet};
 
 use super::world::{Action, World};
 use crate::bounds::AgreementIn;
@@ -25,7 +25,7 @@ impl AgreementIn {
 /// sender made before sending it.
 fn majorities(world: &World) -> usize {
     let acceptors = world.program.having(|roles| roles.acceptor);
-    let (mut proposals, mut reached) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+    let (mut proposals, mut reached) = (Vec::new(), HashMap::<_, HashSet<_>>::new());
     for (label, action) in &world.steps {
         match action {
             Action::Propose(process, _) => proposals.push((*process, *label)),
@@ -38,7 +38,7 @@ fn majorities(world: &World) -> usize {
             _ => {}
         }
     }
-    let sizes = reached.values().map(BTreeSet::len);
+    let sizes = reached.values().map(HashSet::len);
     sizes.filter(|size| 2 * size > acceptors.len()).count()
 }
 
