@@ -163,8 +163,17 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
             } else {
                 "changes nothing"
             });
-        let (handler, exit) = (named(last.step), exit(last.step));
-        return format!("{exchange} There, {handler} {effect}.{exit}");
+        // A refusal repeats because of the condition under which its sender has returned.
+        let refusal = request.and_then(|Traced { step, .. }| {
+            let (sender, line) = (named(step), step.outcome.return_line?);
+            Some(format!(" Before that, {sender} returns at line {line}."))
+        });
+        return format!(
+            "{exchange} There, {} {effect}.{}{}",
+            named(last.step),
+            exit(last.step),
+            refusal.unwrap_or_default()
+        );
     };
     // What a caller does with a result is mostly hidden in its local variables, so describe the handler that it called.
     // If that handler has awaited, the step that sends its result has only resumed it.

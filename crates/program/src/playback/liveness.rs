@@ -73,7 +73,12 @@ pub fn violation(
         }
         _ => (!has_decided).then(|| "no process has".into())?,
     };
-    let text = format!("Every message has arrived, and {who} learned a value.");
+    let messages = if cluster.count_under_way() == 0 {
+        "Every message has arrived"
+    } else {
+        "Messages keep arriving"
+    };
+    let text = format!("{messages}, and {who} learned a value.");
     let applies =
         proposals.len() == 1 && !program.traits.takes_requests && (!has_faults || is_expected);
     applies.then_some((Property::Termination, text))

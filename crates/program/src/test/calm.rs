@@ -10,6 +10,7 @@ use paxos_sim::base::ProcessId;
 
 use super::group::Group;
 use super::limits::Limits;
+use super::queue::Queue;
 use super::random::Random;
 use super::tempo::Tempo;
 use super::world::{Action, NEVER, World};
@@ -32,6 +33,8 @@ const RETRIES_PER_TIMEOUT: u64 = 3;
 const MAX_COST: u64 = 30_000;
 /// A counterexample shows only the start of a stall.
 const MAX_RECORDED_COST: u64 = 600;
+/// A chain of messages counts as endless if it has not ended after this many steps at the end of a calm.
+const MAX_CHAIN_COST: u64 = 3_000;
 /// A calm is undecided once it has more than this many messages in flight.
 const MAX_IN_FLIGHT: usize = 2_000;
 /// After this many deliveries the clock may advance, so that an endless exchange of messages does not starve the
@@ -92,8 +95,7 @@ struct Settling<'a, 'w> {
     world: &'a mut World<'w>,
     properties: &'a [Property],
     random: Random,
-    /// The messages in flight, as indices into the world's messages.
-    queue: Vec<usize>,
+    queue: Queue,
     /// How many of the run's messages have already been queued, delivered or lost.
     seen: usize,
     /// The calm is undecided once the run's cost, in steps, exceeds this.
@@ -187,13 +189,19 @@ impl Calm {
             };
         let seen = world.messages.len();
         let random = Random::new(self.seed, 0);
+        // After faults, a server that catches up may need a long chain of messages.
+        let queue = if world.steps.is_empty() && self.proposing == Proposing::Usual {
+            Queue::delaying_chains(world.processes.len())
+        } else {
+            Queue::default()
+        };
         let mut settling = Settling {
             calm: self,
             overdue: world.monitor.clock + self.patience.unwrap_or(self.allowance(5 * TIMEOUTS)),
             world,
             properties,
             random,
-            queue: Vec::new(),
+            queue,
             seen,
             cost_limit,
         };
@@ -283,6 +291,13 @@ impl Settling<'_, '_> {
                 return Ok(ending);
             }
         }
+        if self.queue.release() {
+            self.cost_limit = self.cost_limit.min(self.world.cost + MAX_CHAIN_COST);
+            self.settle(0)?;
+            if self.world.violation(self.properties).is_some() {
+                return Ok(Ending::Undecided);
+            }
+        }
         Ok(if self.has_succeeded(true) {
             Ending::Succeeds
         } else {
@@ -356,7 +371,7 @@ impl Settling<'_, '_> {
             let (world, down) = (&*self.world, &self.calm.down);
             let new = std::mem::replace(&mut self.seen, world.messages.len())..world.messages.len();
             self.queue
-                .extend(new.filter(|it| !down.contains(&world.messages[*it].name.route.1)));
+                .add(new.filter(|it| !down.contains(&world.messages[*it].name.route.1)));
             // In the steady state no message may be lost, so the queue is drained even after an answer.
             let may_end = self.calm.proposing != Proposing::Steady || self.queue.is_empty();
             if world.violation(self.properties).is_some() {
@@ -385,7 +400,7 @@ impl Settling<'_, '_> {
                 return Ok(None);
             } else {
                 deliveries += 1;
-                let message = self.queue.swap_remove(self.random.below(self.queue.len()));
+                let message = self.queue.take(&mut self.random);
                 self.world.deliver(message)?;
             }
         }

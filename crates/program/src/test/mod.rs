@@ -23,6 +23,7 @@ mod kind;
 mod limits;
 mod mix;
 mod nemesis;
+mod queue;
 mod random;
 mod reigns;
 mod report;

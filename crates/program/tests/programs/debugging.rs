@@ -199,8 +199,46 @@ fn a_result_is_traced_to_the_called_handler_even_if_that_awaits() {
         }
         async function receiveAsk() { return await call(acceptors[1], 'Check'); }
         function receiveCheck() { return false; }";
-    let diagnosis = stalled(source).diagnosis.unwrap();
-    assert_eq!(diagnosis, "");
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &["That result comes from `receiveAsk` (line 6). The caller changes `tries`."],
+    );
+}
+
+#[test]
+fn an_exchange_that_repeats_without_timers_is_a_stall() {
+    for (source, parts) in [
+        (
+            sample("nack-retry.js").replace("m.n < minN) return send", "m.n > minN) return send"),
+            ["Messages keep arriving", "returns at line 27"],
+        ),
+        (
+            edited(
+                "raft",
+                "term < disk.currentTerm",
+                "term <= disk.currentTerm",
+            ),
+            ["has no reply", "returns at line 96"],
+        ),
+    ] {
+        let report = stalled(&source);
+        assert_mentions(report.cause.as_deref(), &parts);
+        assert_mentions(report.diagnosis.as_deref(), &["This exchange repeats"]);
+    }
+}
+
+#[test]
+fn a_long_exchange_that_ends_is_not_a_stall() {
+    let counting = "const propose = value => send(acceptors[0], 'Count', 1000, value);
+        const receiveCount = (n, value) => n ? send(sender, 'Count', n - 1, value) : send(learners, 'Done', value);";
+    let polling = "let isOpen = false; setTimeout(() => { isOpen = true; }, 5000);
+        const propose = value => send(acceptors[0], 'Poll', value);
+        const receivePoll = value => isOpen ? send(learners, 'Done', value) : send(sender, 'Poll', value);";
+    for source in [counting, polling] {
+        let source = format!("{source} const receiveDone = value => learn(value);");
+        let report = test(&source, &json!({"steps": 3_000, "property": "termination"})).unwrap();
+        assert_eq!(report.verdict, "passed", "{source}");
+    }
 }
 
 #[test]
