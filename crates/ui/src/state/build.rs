@@ -29,6 +29,8 @@ pub trait Build {
     const MAX_IN_FLIGHT: Option<usize>;
     /// Whether the page can ask quiz questions.
     const HAS_QUIZ: bool;
+    /// Whether the page has the lessons of the built-in protocols.
+    const HAS_COURSE: bool;
     /// Whether a process can join or be renamed without starting a new run.
     const CHANGES_PROCESSES_MID_RUN: bool;
     /// Whether the user can propose values outside the sandbox, such as in an embed without tools.

@@ -4,7 +4,7 @@ use crate::goals::{GOALS, Goal};
 use crate::history::Run;
 use crate::scenario::{BUILT_IN, COURSE};
 
-use super::{Action, Dialog, DialogAction, OpenAction};
+use super::{Action, Build, Dialog, DialogAction, OpenAction, Page};
 
 /// The ids of lessons, each with the id of the challenge that practices it.
 const CHALLENGES: [(&str, &str); 8] = [
@@ -32,7 +32,11 @@ impl CoursePosition {
     }
 
     /// Returns the position after the built-in scenario with this id, if there is one.
+    #[inline]
     pub fn after(id: &str) -> Option<Self> {
+        if !Page::HAS_COURSE {
+            return None;
+        }
         let known = BUILT_IN.iter().any(|(known, _)| *known == id);
         let lesson = COURSE.iter().position(|lesson| lesson.id == id);
         known.then_some(Self { lesson })

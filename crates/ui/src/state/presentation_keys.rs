@@ -7,8 +7,8 @@ use crate::history::Run;
 use crate::scenario::COURSE;
 
 use super::{
-    Action, CompareAction, CoursePosition, LessonAction, OpenAction, Page, QuestionPhase, Screen,
-    TeachAction, TimeAction,
+    Action, Build, CompareAction, CoursePosition, LessonAction, OpenAction, Page, QuestionPhase,
+    Screen, TeachAction, TimeAction,
 };
 
 impl Page {
@@ -51,11 +51,12 @@ impl Page {
             // Digits also open lessons. While a question is shown, treat them only as answers, so that a late or
             // repeated answer opens no lesson.
             _ if self.teaching.asked.is_some() => self.quiz_key(run, key),
-            _ => {
+            _ if Self::HAS_COURSE => {
                 let number: usize = key.parse().ok()?;
                 let lesson = COURSE.get(number.checked_sub(1)?)?;
                 Some(Action::Open(OpenAction::BuiltIn(lesson.id)))
             }
+            _ => None,
         }
     }
 

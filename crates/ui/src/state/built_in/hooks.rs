@@ -38,6 +38,7 @@ impl Build for Page {
 
     const MAX_IN_FLIGHT: Option<usize> = None;
     const HAS_QUIZ: bool = true;
+    const HAS_COURSE: bool = true;
     const CHANGES_PROCESSES_MID_RUN: bool = true;
     const PROPOSES_OUTSIDE_SANDBOX: bool = false;
     const FORECASTS_MANUAL_DELIVERY: bool = false;

@@ -56,6 +56,7 @@ impl Build for Page {
     /// Each step copies the messages, in case it has to be retried once the worker has computed its result.
     const MAX_IN_FLIGHT: Option<usize> = Some(1_000);
     const HAS_QUIZ: bool = false;
+    const HAS_COURSE: bool = false;
     /// A program knows its processes from the start.
     const CHANGES_PROCESSES_MID_RUN: bool = false;
     const PROPOSES_OUTSIDE_SANDBOX: bool = true;
