@@ -88,24 +88,35 @@ pub fn is_new(earlier: &[Traced], Traced { step, .. }: &Traced) -> bool {
     })
 }
 
+/// Returns whether the same timer keeps sending messages, on any process.
+fn is_periodic(steps: &[Traced]) -> bool {
+    let timers = steps.iter().map(|traced| traced.step);
+    let timers =
+        Vec::from_iter(timers.filter(|step| step.cause == Cause::Timer && !step.is_tick()));
+    timers.last().is_some_and(|last| {
+        let same = timers.iter().filter(|step| step.handler == last.handler);
+        same.count() >= MIN_REPEATS
+    })
+}
+
 /// Returns a delivery that keeps recurring, from soon after the run has stopped doing anything new. A reply without an
 /// effect is preferred, because the process that ignores it is the one that fails to move on. Of several such replies,
-/// the one whose handler was reached last belongs to the phase that fails.
+/// the most frequent one to the request that was reached last belongs to the phase that fails.
 fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
     let middle = (start + steps.len()) / 2;
     let shape = |traced: &Traced| {
         let Cause::Delivery(from, message) = &traced.step.cause else {
             return None;
         };
+        let (request, is_ignored) = (request_of(steps, traced), !has_effect(traced.step));
         let rank = (
-            !has_effect(traced.step),
-            request_of(steps, traced).is_some(),
+            is_ignored,
+            request.is_some(),
             traced.step.messages.is_empty(),
         );
-        Some((
-            rank,
-            Reverse((message.payload.handler, *from, traced.process)),
-        ))
+        let phase = handler_of(request.filter(|_| is_ignored).unwrap_or(traced).step);
+        let route = Reverse((message.payload.handler, *from, traced.process));
+        Some((rank, phase, route))
     };
     let mut counts = Vec::new();
     for shape in steps[middle..].iter().filter_map(shape) {
@@ -114,17 +125,16 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
             None => counts.push((shape, 1)),
         }
     }
-    let first_run = |handler| {
-        steps
-            .iter()
-            .position(|traced| handler_of(traced.step) == Some(handler))
-    };
+    // If processes take turns, as candidates do, their timer repeats long before any route does.
     let (best, _) = counts
         .iter()
-        .filter(|(_, count)| *count >= MIN_REPEATS)
-        .max_by_key(|((rank, route @ Reverse((handler, ..))), _)| {
-            (*rank, first_run(*handler), *route)
-        })?;
+        .max_by_key(|&&((rank, phase, route), count)| {
+            let first_run = steps
+                .iter()
+                .position(|traced| handler_of(traced.step) == phase);
+            (count >= MIN_REPEATS, rank, first_run, count, route)
+        })
+        .filter(|(_, count)| *count >= MIN_REPEATS || is_periodic(&steps[start..]))?;
     let settled = (start..middle).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });

@@ -191,6 +191,24 @@ fn retries_are_blamed_on_the_phase_that_fails() {
 }
 
 #[test]
+fn a_rare_reply_is_not_blamed_for_the_usual_one() {
+    let source = sample("retry-on-refusal.js").replace("k >= np", "k > np");
+    assert_mentions(
+        stalled(&source).diagnosis.as_deref(),
+        &["P sends Accept(", "sends Reject("],
+    );
+}
+
+#[test]
+fn elections_that_keep_failing_are_a_repeating_exchange() {
+    let source = sample("../styles/poll-fixed.js").replace(">= log.length - 1", ">= log.length");
+    assert_mentions(
+        stalled(&source).diagnosis.as_deref(),
+        &["This exchange repeats", "granted: false"],
+    );
+}
+
+#[test]
 fn a_result_is_traced_to_the_called_handler_even_if_that_awaits() {
     let source = "let tries = 0;
         async function propose(value) {
