@@ -24,7 +24,7 @@ pub struct Diagnosis {
 
 /// Diagnoses the steps from `start` on, which have no faults.
 pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis {
-    let repeated = repeated_delivery(steps, start);
+    let repeated = repeated_delivery(program, steps, start);
     let mut sentences = match repeated {
         Some(index) => vec![describe_exchange(program, steps, index)],
         None => describe_end(program, &steps[start..]),
@@ -102,7 +102,7 @@ fn is_periodic(steps: &[Traced]) -> bool {
 /// Returns a delivery that keeps recurring, from soon after the run has stopped doing anything new. A reply without an
 /// effect is preferred, because the process that ignores it is the one that fails to move on. Of several such replies,
 /// the most frequent one to the request that was reached last belongs to the phase that fails.
-fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
+fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Option<usize> {
     let middle = (start + steps.len()) / 2;
     let shape = |traced: &Traced| {
         let Cause::Delivery(from, message) = &traced.step.cause else {
@@ -135,7 +135,13 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
             (count >= MIN_REPEATS, rank, first_run, count, route)
         })
         .filter(|(_, count)| *count >= MIN_REPEATS || is_periodic(&steps[start..]))?;
-    let settled = (start..middle).rfind(|index| {
+    // A program without timers has no start-up, such as an election, that would have to be skipped.
+    let settles_by = if program.traits.uses_timers {
+        middle
+    } else {
+        start
+    };
+    let settled = (start..settles_by).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });
     (start..steps.len()).find(|&index| {
@@ -209,6 +215,12 @@ fn describe_end(program: &Program, steps: &[Traced]) -> Vec<String> {
         let line = step.handler.as_ref().map_or(0, |(_, line)| *line);
         let (name, action) = (program.name(*process), step.action_with_sender(program));
         format!("Nothing changes after {name} {action} (line {line}).")
+    });
+    // Then the proposals themselves have had no effect.
+    let last = last.or_else(|| {
+        let is_proposal = |traced: &&Traced| matches!(traced.step.cause, Cause::Proposal(..));
+        let Traced { step, .. } = steps.iter().rfind(is_proposal)?;
+        Some(format!("{} does nothing.{}", named(step), exit(step)))
     });
     let idle = (1..program.handlers.len()).filter_map(|handler| {
         let is_call = |step: &&Step| handler_of(step) == Some(handler);

@@ -195,7 +195,17 @@ fn a_rare_reply_is_not_blamed_for_the_usual_one() {
     let source = sample("retry-on-refusal.js").replace("k >= np", "k > np");
     assert_mentions(
         stalled(&source).diagnosis.as_deref(),
-        &["P sends Accept(", "sends Reject("],
+        &["P sends Accept(30, ", "sends Reject(30, 30)"],
+    );
+}
+
+#[test]
+fn a_retry_that_returns_at_once_is_named() {
+    let source = sample("retry-on-refusal.js").replace("{ na = k;", "{ np = na = k;");
+    let report = check(&source, &json!({"property": "progress"})).unwrap();
+    assert_mentions(
+        report.cause.as_deref(),
+        &["`propose` (line 7) does nothing. It returns at line 8."],
     );
 }
 
