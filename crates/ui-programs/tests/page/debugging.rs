@@ -283,6 +283,7 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
             "{id}"
         );
         assert_eq!(clients(&user), own_clients, "{id}");
+        assert!(!user.page.is_manual(), "{id}");
         user.wait_until("the run succeeds", |user| {
             matches!(outcome(user.run().cluster()), Some((_, Tone::Chosen)))
         });

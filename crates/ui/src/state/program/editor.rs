@@ -194,13 +194,13 @@ impl Page {
     }
 
     pub(super) fn reduce_code(&mut self, action: CodeAction) {
-        // In a run with manual delivery, such as a counterexample, only the script or the user fires timers. Such a run
-        // cannot show that code which relies on timers works, even though the code has passed its checks. In that case
-        // the Run button starts the code's default run instead.
+        // In a run with manual delivery, such as a counterexample, only the script or the user delivers messages and
+        // fires timers. The script of a stall cannot show that fixed code works, and no script can for code that relies
+        // on timers. In those cases the Run button starts the code's default run instead.
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_manual()
-            && self.program().uses_timers()
-            && (self.verdict().kind == "passed" || self.replays_earlier_stall());
+            && (self.replays_earlier_stall()
+                || self.program().uses_timers() && self.verdict().kind == "passed");
         let editor = &mut self.editor;
         match action {
             CodeAction::Open(document, autoplays) => self.open_document(document, autoplays),
