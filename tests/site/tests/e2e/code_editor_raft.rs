@@ -60,3 +60,20 @@ fn paxos_and_raft_get_the_same_fault() {
         wait_for_text(&page, ".cm-content", "currentTerm").await;
     });
 }
+
+#[test]
+fn a_short_phone_shows_all_five_logs_of_figure_8_above_its_notes() {
+    browser_test(async |page| {
+        page.set_viewport(375, 667).await;
+        let page = open(page, "figure-8").await;
+        wait_for_text(&page, ".ledger tbody", "S5").await;
+        let is_uncovered = "return ['.ledger tbody tr:last-child th', '.walk .next', '.controls .primary'].every(selector => {
+            const element = document.querySelector(selector), { x, y, width, height } = element.getBoundingClientRect();
+            return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        })";
+        page.wait_until("the last log, Next and Play are in view", async |page| {
+            page.eval(is_uncovered).await
+        })
+        .await;
+    });
+}
