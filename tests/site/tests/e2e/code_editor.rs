@@ -194,6 +194,25 @@ fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
 }
 
 #[test]
+fn edit_this_as_code_in_the_menu_keeps_the_cluster() {
+    browser_test(async |page| {
+        page.open("").await;
+        page.click_button("Add acceptor").await;
+        page.click_button("More").await;
+        let follow_in_this_tab = "const link = document.querySelector('.protocols + a');
+            link.removeAttribute('target');
+            link.click();
+            return null";
+        page.eval::<()>(follow_in_this_tab).await;
+        wait_for_text(&page, ".cm-content", "receivePrepare").await;
+        page.wait_until("the editor has four acceptors", async |page| {
+            page.with_role("acceptor").await.len() == 4
+        })
+        .await;
+    });
+}
+
+#[test]
 fn events_lists_the_output_of_top_level_code() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::app::browser::dom::closest;
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::state::{Action, Build, Dispatch, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
@@ -17,7 +18,25 @@ pub fn brand(dispatch: &Dispatch) -> Html {
     html! { <h1><button type="button" title="Go to the front page" {onclick}>{ "Paxos Playground" }</button></h1> }
 }
 
-/// Draws the switch between the protocols' sandboxes and the code editor.
+/// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
+pub fn edit_as_code(page: &Page) -> Html {
+    // The example follows every rule.
+    let label = if page.scenario().setup.rules().is_empty() {
+        "Edit this as code"
+    } else {
+        "Edit the correct protocol as code"
+    };
+    let (href, page) = (
+        format!("./?code={}", page.scenario().setup.protocol.name()),
+        page.clone(),
+    );
+    let onclick = move |event: MouseEvent| {
+        closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
+    };
+    html! { <a {href} target="_blank" {onclick}>{ label }</a> }
+}
+
+/// Draws the switch between the protocols' sandboxes and the code editor, and the link that takes the cluster there.
 pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
     let choice = |protocol| {
         let name = profile(protocol).sandbox;
@@ -29,6 +48,9 @@ pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
     let last = tab_storage().and_then(|it| it.get_item(LAST_PROGRAM).ok()?);
     let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
-        <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a {href}>{ "Your code" }</a></div>
+        <>
+            <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a {href}>{ "Your code" }</a></div>
+            { edit_as_code(page) }
+        </>
     }
 }

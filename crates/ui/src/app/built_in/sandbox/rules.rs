@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
+use crate::app::built_in::navigation::edit_as_code;
 use crate::app::state::Suggestion;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
@@ -26,24 +27,6 @@ fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
     parts.extend(setup.extensions.window.map(|_| ("Membership", membership)));
     parts.extend(setup.extensions.lease.map(|_| ("Lease", lease)));
     parts
-}
-
-/// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
-fn edit_as_code(page: &Page) -> Html {
-    // The example follows every rule.
-    let label = if page.scenario().setup.rules().is_empty() {
-        "Edit this as code"
-    } else {
-        "Edit the correct protocol as code"
-    };
-    let (href, page) = (
-        format!("./?code={}", page.scenario().setup.protocol.name()),
-        page.clone(),
-    );
-    let onclick = move |event: MouseEvent| {
-        closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
-    };
-    html! { <p><a {href} target="_blank" {onclick}>{ label }</a></p> }
 }
 
 /// Draws the tab.
@@ -114,7 +97,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
                 { for parts.iter().map(listing) }
             </Fold>
             <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
-            { edit_as_code(page) }
+            <p>{ edit_as_code(page) }</p>
         </section>
     }
 }
