@@ -292,6 +292,20 @@ fn after_a_stall_is_fixed_run_shows_the_code_working() {
 }
 
 #[test]
+fn run_replays_a_violation_with_timers_only_until_it_is_fixed() {
+    let (right, wrong) = ("  disk.votedFor = null;", "  disk.votedFor = nobody;");
+    let mut user = example("raft");
+    user.retype(right, wrong);
+    user.open_counterexample();
+    user.code(CodeAction::Run);
+    assert!(user.page.is_manual());
+    user.retype(wrong, right);
+    user.code(CodeAction::Run);
+    assert!(!user.page.is_manual());
+    assert_eq!(clients(&user), ["Ann", "Bob"]);
+}
+
+#[test]
 fn pasted_code_is_not_named_after_the_example_that_it_replaces() {
     let title = |source: &str| catalog().title_of_copy(&answer("paxos", source).page.document());
     assert_eq!(title(&case("my-raft-typo")), "My program");

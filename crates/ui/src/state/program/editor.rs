@@ -193,14 +193,22 @@ impl Page {
         marks
     }
 
+    /// Returns whether Run has to start the code's default run. In a run with manual delivery, such as a counterexample,
+    /// only the script or the user delivers messages and fires timers. The script of a stall cannot show that fixed code
+    /// works, and no script can for code that relies on timers.
+    fn needs_usual_run(&self) -> bool {
+        // The run of a famous bug is there to be replayed with its fix.
+        let is_famous = self
+            .editor
+            .entry()
+            .is_some_and(|entry| entry.reference.is_some());
+        let is_done = || self.verdict().kind == "passed" || self.is_fixed() && !is_famous;
+        self.is_manual()
+            && (self.replays_earlier_stall() || self.program().uses_timers() && is_done())
+    }
+
     pub(super) fn reduce_code(&mut self, action: CodeAction) {
-        // In a run with manual delivery, such as a counterexample, only the script or the user delivers messages and
-        // fires timers. The script of a stall cannot show that fixed code works, and no script can for code that relies
-        // on timers. In those cases the Run button starts the code's default run instead.
-        let needs_usual_run = matches!(action, CodeAction::Run)
-            && self.is_manual()
-            && (self.replays_earlier_stall()
-                || self.program().uses_timers() && self.verdict().kind == "passed");
+        let needs_usual_run = matches!(action, CodeAction::Run) && self.needs_usual_run();
         let editor = &mut self.editor;
         match action {
             CodeAction::Open(document, autoplays) => self.open_document(document, autoplays),
