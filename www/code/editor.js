@@ -144,6 +144,8 @@ export class Editor {
   #wanted;
   /** @type {number | undefined} The line that was shown last. A browser forgets the scroll position of a detached element. */
   #revealed;
+  /** @type {number[]} The lines that differ from the code that passed. */
+  #changed = [];
 
   constructor() {
     const sources = [
@@ -312,7 +314,7 @@ export class Editor {
 
   /** Marks the lines that differ from the code that passed, given as JSON. */
   markChanged(/** @type {string} */ json) {
-    const numbers = JSON.parse(json);
+    const numbers = (this.#changed = JSON.parse(json));
     this.view.dispatch({ effects: changes.set.of(this.#lines('changed', numbers)) });
     if (numbers.length > 0 && undoDepth(this.view.state) === 0 && !this.view.hasFocus) this.reveal(numbers[0]);
   }
@@ -332,8 +334,11 @@ export class Editor {
       const top = view.lineBlockAt(lines[0].from).top - 24,
         bottom = view.lineBlockAt(lines[lines.length - 1].from).bottom + 24;
       if (height > 0) this.#wanted = undefined;
+      // If the statement does not fit, a changed line in it matters more than its first line.
+      const changed = lines.find(line => this.#changed.includes(line.number)),
+        least = changed ? view.lineBlockAt(changed.from).bottom + 24 - height : top;
       // The verdict below may still grow, so a line stays clear of the lower edge.
-      return Math.min(top, Math.max(scrollDOM.scrollTop, bottom - 0.8 * height));
+      return Math.min(Math.max(top, least), Math.max(scrollDOM.scrollTop, bottom - 0.8 * height));
     };
     this.#wanted = this.#revealed = number;
     // CodeMirror's own scrolling would also scroll the page around an embed.
