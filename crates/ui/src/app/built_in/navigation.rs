@@ -33,7 +33,7 @@ pub fn edit_as_code(page: &Page) -> Html {
     let onclick = move |event: MouseEvent| {
         closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
     };
-    html! { <a {href} target="_blank" {onclick}>{ label }</a> }
+    html! { <a {href} target="_blank" title="Opens in a new tab" {onclick}>{ label }</a> }
 }
 
 /// Draws the switch between the protocols' sandboxes and the code editor, and the link that takes the cluster there.
