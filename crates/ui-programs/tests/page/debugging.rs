@@ -306,6 +306,21 @@ fn run_replays_a_violation_with_timers_only_until_it_is_fixed() {
 }
 
 #[test]
+fn five_servers_and_a_proposer_can_be_checked() {
+    let roles = ["proposer", "acceptor", "learner"];
+    let mut processes =
+        Vec::from(["A", "B", "C", "D", "E"].map(|id| json!({"id": id, "roles": roles})));
+    processes.push(json!({"id": "P", "roles": ["proposer"]}));
+    let program = "function propose(value) { learn(value); }";
+    let file = json!({"version": 1, "processes": processes, "program": program});
+    let document = Document::of_file("mine.json", &file.to_string(), false).unwrap();
+    let mut user = with_document(document);
+    assert_eq!(user.run().scenario().setup.processes.len(), 6);
+    let (kind, text) = user.check();
+    assert_eq!(kind, "violated", "{text}");
+}
+
+#[test]
 fn pasted_code_is_not_named_after_the_example_that_it_replaces() {
     let title = |source: &str| catalog().title_of_copy(&answer("paxos", source).page.document());
     assert_eq!(title(&case("my-raft-typo")), "My program");

@@ -22,12 +22,17 @@ impl Page {
         let Some(exercise) = self.editor.exercise() else {
             let mut processes = self.scenario().setup.processes.clone();
             processes.retain(|process| !process.roles.client);
-            // A search has four values, so further acceptors do not propose in it.
+            // A search has four values, and acceptors propose only those that the other proposers leave.
             let proposers = processes
                 .iter_mut()
                 .filter(|process| process.roles.proposer);
-            for process in proposers.skip(4).filter(|_| !self.program().uses_servers()) {
-                process.roles.proposer = !process.roles.acceptor;
+            let (acceptors, others): (Vec<_>, Vec<_>) =
+                proposers.partition(|process| process.roles.acceptor);
+            let surplus = acceptors
+                .into_iter()
+                .skip(4_usize.saturating_sub(others.len()));
+            for process in surplus.filter(|_| !self.program().uses_servers()) {
+                process.roles.proposer = false;
             }
             return processes;
         };
