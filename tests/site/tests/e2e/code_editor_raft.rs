@@ -77,3 +77,26 @@ fn a_short_phone_shows_all_five_logs_of_figure_8_above_its_notes() {
         .await;
     });
 }
+
+#[test]
+fn a_button_scrolls_back_to_a_famous_bug() {
+    browser_test(async |page| {
+        let page = open(page, "vote-not-on-disk").await;
+        wait_for_text(&page, ".cm-line.changed", "votedFor").await;
+        let is_in_view =
+            "const line = document.querySelector('.cm-line.changed')?.getBoundingClientRect();
+            const area = document.querySelector('.cm-scroller').getBoundingClientRect();
+            return line !== undefined && line.top >= area.top && line.bottom <= area.bottom";
+        page.wait_until("the bug is out of view", async |page| {
+            let scroll = "document.querySelector('.cm-scroller').scrollTop = 1e6; return null";
+            page.eval::<()>(scroll).await;
+            !page.eval::<bool>(is_in_view).await
+        })
+        .await;
+        page.click_button("Go to the bug").await;
+        page.wait_until("the bug is in view", async |page| {
+            page.eval(is_in_view).await
+        })
+        .await;
+    });
+}

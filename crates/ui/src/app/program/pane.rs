@@ -45,13 +45,28 @@ pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
             <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
                 { brief(page, dispatch) }
                 <Listing />
-                if page.editor.before_edit.is_some() {
-                    <p class="changes">{ if page.editor.has_famous_bug() { "The bug" } else { "Changed since the code last passed" } }</p>
-                }
+                if page.editor.before_edit.is_some() { { go_to_change(page, dispatch) } }
             </section>
             { verdict(page, dispatch) }
         </>
     }
+}
+
+/// Draws the button that scrolls to the first marked line. Finding that line takes too long for every rendering.
+fn go_to_change(page: &Page, dispatch: &Dispatch) -> Html {
+    let label = if page.editor.has_famous_bug() {
+        "Go to the bug"
+    } else {
+        "Go to what changed since the code last passed"
+    };
+    let (editor, dispatch) = (page.editor.clone(), dispatch.clone());
+    let onclick = move |_| {
+        if let Some(&line) = editor.changed_lines().first() {
+            let reveal = Request::Reveal(line as u32);
+            dispatch.dispatch(Action::Code(CodeAction::Request(reveal)));
+        }
+    };
+    html! { <button type="button" class="changes" {onclick}>{ label }</button> }
 }
 
 /// The mount point of the code editor. The editor outlives this component, so it keeps its undo history during a
