@@ -202,9 +202,9 @@ fn a_rare_reply_is_not_blamed_for_the_usual_one() {
 #[test]
 fn a_retry_that_returns_at_once_is_named() {
     let source = sample("retry-on-refusal.js").replace("{ na = k;", "{ np = na = k;");
-    let report = check(&source, &json!({"property": "progress"})).unwrap();
+    let bounds = json!({"steps": 12_000, "property": "progress", "proposals": 1});
     assert_mentions(
-        report.cause.as_deref(),
+        test(&source, &bounds).unwrap().diagnosis.as_deref(),
         &["`propose` (line 7) does nothing. It returns at line 8."],
     );
 }
