@@ -76,7 +76,7 @@ pub fn violation(
     let messages = if cluster.count_under_way() == 0 {
         "Every message has arrived"
     } else {
-        "Messages keep arriving"
+        "The run ends with messages in flight"
     };
     let text = format!("{messages}, and {who} learned a value.");
     let applies =

@@ -100,6 +100,8 @@ struct Settling<'a, 'w> {
     seen: usize,
     /// The calm is undecided once the run's cost, in steps, exceeds this.
     cost_limit: u64,
+    /// It is also undecided once more messages than this are in flight.
+    max_in_flight: usize,
     /// From this time on, a program with very short timeouts has stalled even if the cost ends the calm early.
     overdue: u64,
 }
@@ -204,6 +206,7 @@ impl Calm {
             queue,
             seen,
             cost_limit,
+            max_in_flight: MAX_IN_FLIGHT,
         };
         match self.proposing {
             Proposing::Usual => settling.ask(),
@@ -250,15 +253,39 @@ impl Calm {
 }
 
 impl Settling<'_, '_> {
-    /// Proposes the value at each asked process: once for `termination`, and after every retry interval for `progress`.
+    /// Proposes the value and waits for the result. Before that counts as a stall, the delayed messages arrive.
     fn ask(&mut self) -> Result<Ending, ProgramError> {
+        if let Some(ending @ (Ending::Succeeds | Ending::Undecided)) = self.propose()? {
+            return Ok(ending);
+        }
+        if self.queue.release() {
+            // Only a chain that gets all its steps may count as endless. A recording shows just the start of a stall.
+            if self.world.moves.is_none() {
+                self.cost_limit = self.world.cost + MAX_CHAIN_COST;
+                self.max_in_flight = usize::MAX;
+            }
+            self.settle(0)?;
+            if self.world.violation(self.properties).is_some() {
+                return Ok(Ending::Undecided);
+            }
+        }
+        Ok(if self.has_succeeded(true) {
+            Ending::Succeeds
+        } else {
+            Ending::Stalls
+        })
+    }
+
+    /// Proposes the value at each asked process: once for `termination`, and after every retry interval for `progress`.
+    /// Returns how the calm ends, or `None` if its time runs out first.
+    fn propose(&mut self) -> Result<Option<Ending>, ProgramError> {
         let (calm, now) = (self.calm, self.world.monitor.clock);
         // A hasty retry would advance the clock, and so make timers late.
         let is_hasty = |&process: &ProcessId| self.world.is_hasty_retry(process, &calm.value);
         let is_hasty = self.world.program.traits.takes_requests && calm.asked.iter().any(is_hasty);
         let start = now + if is_hasty { RETRY_INTERVAL } else { 0 };
         if is_hasty && let Some(ending) = self.settle(start)? {
-            return Ok(ending);
+            return Ok(Some(ending));
         }
         let pause = if calm.property == Property::Progress {
             calm.retry_interval()
@@ -274,7 +301,7 @@ impl Settling<'_, '_> {
                 if let Some(ending) =
                     self.settle(if is_last { start + round * pause } else { 0 })?
                 {
-                    return Ok(ending);
+                    return Ok(Some(ending));
                 }
             }
         }
@@ -288,21 +315,10 @@ impl Settling<'_, '_> {
             if let Some(until) = self.world.horizon(process, NEVER)?
                 && let Some(ending) = self.settle(until)?
             {
-                return Ok(ending);
+                return Ok(Some(ending));
             }
         }
-        if self.queue.release() {
-            self.cost_limit = self.cost_limit.min(self.world.cost + MAX_CHAIN_COST);
-            self.settle(0)?;
-            if self.world.violation(self.properties).is_some() {
-                return Ok(Ending::Undecided);
-            }
-        }
-        Ok(if self.has_succeeded(true) {
-            Ending::Succeeds
-        } else {
-            Ending::Stalls
-        })
+        Ok(None)
     }
 
     /// Waits for the proposer to retry by itself. However long its timeouts are, it gets at least as many timer firings
@@ -378,9 +394,9 @@ impl Settling<'_, '_> {
                 return Ok(Some(Ending::Undecided));
             } else if may_end && self.has_succeeded(false) {
                 return Ok(Some(Ending::Succeeds));
-            } else if world.cost > self.cost_limit || self.queue.len() > MAX_IN_FLIGHT {
+            } else if world.cost > self.cost_limit || self.queue.len() > self.max_in_flight {
                 let has_stalled = world.monitor.clock > self.overdue
-                    && self.queue.len() <= MAX_IN_FLIGHT
+                    && self.queue.len() <= self.max_in_flight
                     && !self.has_succeeded(true);
                 return Ok(Some(if has_stalled {
                     Ending::Stalls

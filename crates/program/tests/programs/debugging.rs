@@ -238,7 +238,7 @@ fn an_exchange_that_repeats_without_timers_is_a_stall() {
     for (source, parts) in [
         (
             sample("nack-retry.js").replace("m.n < minN) return send", "m.n > minN) return send"),
-            ["Messages keep arriving", "returns at line 27"],
+            ["The run ends with messages in flight", "returns at line 27"],
         ),
         (
             edited(
@@ -262,7 +262,19 @@ fn a_long_exchange_that_ends_is_not_a_stall() {
     let polling = "let isOpen = false; setTimeout(() => { isOpen = true; }, 5000);
         const propose = value => send(acceptors[0], 'Poll', value);
         const receivePoll = value => isOpen ? send(learners, 'Done', value) : send(sender, 'Poll', value);";
-    for source in [counting, polling] {
+    // At the end of this chain, 3,500 messages are sent, and most of them are delayed.
+    let fanning_out = "const propose = value => send(acceptors[0], 'Count', 20, 0, value);
+        function receiveCount(n, depth, value) {
+          if (n) send(sender, 'Count', n - 1, 0, value);
+          else if (depth < 2) for (let i = 0; i < (depth ? 250 : 14); i++) send(sender, 'Count', 0, depth + 1, value);
+          else if (++arrived === 1000) send(learners, 'Done', value);
+        }
+        let arrived = 0;";
+    // The timer uses up most of the run's steps before the chain can end.
+    let busy = format!(
+        "{counting} setInterval(() => {{ for (let i = 0; i < 7; i++) send(me, 'Beat'); }}, 30); const receiveBeat = () => {{}};"
+    );
+    for source in [counting, polling, fanning_out, &busy] {
         let source = format!("{source} const receiveDone = value => learn(value);");
         let report = test(&source, &json!({"steps": 3_000, "property": "termination"})).unwrap();
         assert_eq!(report.verdict, "passed", "{source}");
