@@ -6,10 +6,10 @@ use std::rc::Rc;
 use paxos_scenario::scenario::fields::{Field, Read, quoted};
 use paxos_scenario::scenario::json::{self, Json, Node};
 use paxos_scenario::scenario::sniff::is_json;
-use paxos_scenario::scenario::{Narration, Place, Scenario, ScenarioError, When, limits};
+use paxos_scenario::scenario::{Narration, Scenario, ScenarioError, When, free_name, limits};
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
-use paxos_sim::simulation::{ProcessSpec, Setup};
+use paxos_sim::simulation::ProcessSpec;
 use serde_json::{Value, json};
 
 use crate::engine::Engine;
@@ -137,13 +137,10 @@ impl ProgramFile {
         mut processes: Vec<ProcessSpec>,
     ) -> Result<Self, ProgramError> {
         if traits.takes_requests && !processes.iter().any(|spec| spec.roles.client) {
-            let setup = Setup {
-                processes,
-                ..Setup::default()
-            };
-            let mut scenario = Scenario::new(setup, Vec::new());
-            scenario.add(Roles::CLIENT, Place { x: 0.0, y: 0.0 });
-            processes = scenario.setup.processes;
+            processes.push(ProcessSpec {
+                name: free_name(&processes, Roles::CLIENT),
+                roles: Roles::CLIENT,
+            });
         }
         let proposers = processes.iter().filter(|spec| spec.roles.proposer);
         let proposals = match traits {

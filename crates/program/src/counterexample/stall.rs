@@ -9,7 +9,7 @@ use crate::protocol::{Cause, Message, Step};
 use crate::reply::Handler;
 use crate::words::{MAX_SHOWN, count, list};
 
-/// An exchange repeats if the second half of the steps has it this often.
+/// An exchange repeats if the second half of the steps has it this often, or if a timer sends messages this often.
 const MIN_REPEATS: usize = 3;
 /// The most handlers that a sentence names.
 const MAX_NAMED: usize = 4;
@@ -162,44 +162,61 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
             let [from, to] = [*from, traced.process].map(|id| program.name(id));
             Some(format!("{from} sends {} to {to}", message.label(MAX_SHOWN)))
         });
-    let exchange = format!(
-        "This exchange repeats: {}.",
-        Vec::from_iter(sends).join(", and ")
-    );
-    let changed = last.step.changes.iter().take(MAX_NAMED);
-    let changed = Vec::from_iter(changed.map(|(name, _)| format!("`{name}`")));
-    let changes = (!changed.is_empty()).then(|| format!("changes {}", list(&changed)));
     let handler = handler_of(last.step).map(|index| &program.handlers[index]);
     let result = handler.filter(|handler| handler.is_result);
-    let Some(called) = result.and_then(|result| program.receiver(&result.name)) else {
-        let effect = changes
-            .as_deref()
-            .unwrap_or(if last.step.messages.is_empty() {
-                "changes nothing and sends nothing"
-            } else {
-                "changes nothing"
-            });
-        // A refusal repeats because of the condition under which its sender has returned.
-        let refusal = request.and_then(|Traced { step, .. }| {
-            let (sender, line) = (named(step), step.outcome.return_line?);
-            Some(format!(" Before that, {sender} returns at line {line}."))
-        });
-        return format!(
-            "{exchange} There, {} {effect}.{}{}",
-            named(last.step),
-            exit(last.step),
-            refusal.unwrap_or_default()
-        );
+    let ending = match result.and_then(|result| program.receiver(&result.name)) {
+        Some(called) => describe_result(program, called, request, last.step),
+        None => describe_delivery(request, last.step),
     };
-    // What a caller does with a result is mostly hidden in its local variables, so describe the handler that it called.
-    // If that handler has awaited, the step that sends its result has only resumed it.
+    format!(
+        "This exchange repeats: {}. {ending}",
+        Vec::from_iter(sends).join(", and ")
+    )
+}
+
+/// Names the variables that a step changes, if there are any.
+fn changes(step: &Step) -> Option<String> {
+    let changed = step.changes.iter().take(MAX_NAMED);
+    let changed = Vec::from_iter(changed.map(|(name, _)| format!("`{name}`")));
+    (!changed.is_empty()).then(|| format!("changes {}", list(&changed)))
+}
+
+/// Says what the handler of an exchange's last message does.
+fn describe_delivery(request: Option<&Traced>, last: &Step) -> String {
+    let changes = changes(last);
+    let effect = changes.as_deref().unwrap_or(if last.messages.is_empty() {
+        "changes nothing and sends nothing"
+    } else {
+        "changes nothing"
+    });
+    // A refusal repeats because of the condition under which its sender has returned.
+    let refusal = request.and_then(|Traced { step, .. }| {
+        let (sender, line) = (named(step), step.outcome.return_line?);
+        Some(format!(" Before that, {sender} returns at line {line}."))
+    });
+    format!(
+        "There, {} {effect}.{}{}",
+        named(last),
+        exit(last),
+        refusal.unwrap_or_default()
+    )
+}
+
+/// Says where the result of a call comes from. What the caller does with it is mostly hidden in local variables.
+fn describe_result(
+    program: &Program,
+    called: usize,
+    request: Option<&Traced>,
+    last: &Step,
+) -> String {
     let Handler { name, line, .. } = &program.handlers[called];
+    // If the called handler has awaited, the step that sends its result has only resumed it.
     let exit = request
         .filter(|traced| handler_of(traced.step) == Some(called))
         .map(|traced| exit(traced.step));
-    let changes = changes.map(|changes| format!(" The caller {changes}."));
+    let changes = changes(last).map(|changes| format!(" The caller {changes}."));
     format!(
-        "{exchange} That result comes from {}.{}{}",
+        "That result comes from {}.{}{}",
         with_line(name, *line),
         exit.unwrap_or_default(),
         changes.unwrap_or_default()

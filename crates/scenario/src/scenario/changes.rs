@@ -15,7 +15,7 @@ use super::{Place, Scenario, limits};
 impl Scenario {
     /// Adds a process with an unused name. This changes the setup, so the caller has to start a new run.
     pub fn add(&mut self, roles: Roles, place: Place) -> ProcessId {
-        let name = self.free_name(roles);
+        let name = free_name(&self.setup.processes, roles);
         self.setup.processes.push(ProcessSpec { name, roles });
         self.places.push(place);
         ProcessId((self.setup.processes.len() - 1) as u16)
@@ -200,28 +200,29 @@ impl Scenario {
             self.setup.uneven = Uneven::default();
         }
     }
+}
 
-    /// Returns the first unused name in the role's series, such as P, Q, R, S, P5 and P6 for proposers.
-    fn free_name(&self, roles: Roles) -> Arc<str> {
-        let series = if roles.client {
-            ["Ann", "Ben", "Cleo", "Dan", "Eve"].as_slice()
-        } else if roles.proposer && !roles.acceptor {
-            ["P", "Q", "R", "S"].as_slice()
-        } else if roles.acceptor {
-            // Skip L to S, which the other roles use, and I, which would read as the pronoun in a sentence.
-            [
-                "A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "T", "U", "V", "W", "X", "Y", "Z",
-            ]
-            .as_slice()
-        } else {
-            ["L", "M", "N"].as_slice()
-        };
-        let letters = series.iter().map(|&letter| Arc::from(letter));
-        let numbered = (series.len() + 1..).map(|number| format!("{}{number}", series[0]).into());
-        first_free(letters.chain(numbered), |name| {
-            self.setup.id_of(name).is_some()
-        })
-    }
+/// Returns the first unused name in the role's series, such as P, Q, R, S, P5 and P6 for proposers.
+#[doc(hidden)]
+pub fn free_name(processes: &[ProcessSpec], roles: Roles) -> Arc<str> {
+    let series = if roles.client {
+        ["Ann", "Ben", "Cleo", "Dan", "Eve"].as_slice()
+    } else if roles.proposer && !roles.acceptor {
+        ["P", "Q", "R", "S"].as_slice()
+    } else if roles.acceptor {
+        // Skip L to S, which the other roles use, and I, which would read as the pronoun in a sentence.
+        [
+            "A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "T", "U", "V", "W", "X", "Y", "Z",
+        ]
+        .as_slice()
+    } else {
+        ["L", "M", "N"].as_slice()
+    };
+    let letters = series.iter().map(|&letter| Arc::from(letter));
+    let numbered = (series.len() + 1..).map(|number| format!("{}{number}", series[0]).into());
+    first_free(letters.chain(numbered), |name| {
+        processes.iter().any(|spec| spec.name == *name)
+    })
 }
 
 #[cfg(test)]

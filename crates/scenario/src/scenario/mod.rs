@@ -65,6 +65,8 @@ use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 pub use crate::simulation::Asked;
 #[doc(hidden)]
 pub use authoring::Authoring;
+#[doc(hidden)]
+pub use changes::free_name;
 pub use expect::{Expect, Expected, Missed};
 #[doc(hidden)]
 pub use layout::sine;
