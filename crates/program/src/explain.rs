@@ -81,14 +81,13 @@ pub fn explain(run: &Played, passed: Option<(&Played, Difference)>) -> Option<Na
     run.seek_to(run.end());
     let program = run.cluster().config().program.clone();
     if !still_violates(run.cluster(), property) {
-        let text = format!(
-            "With this code, the schedule no longer violates {}.",
-            property.name()
-        );
-        let end = format!(
-            "The schedule ends here, and no longer violates {}.",
-            property.name()
-        );
+        let violates = match property {
+            Property::Exception => "makes a handler throw".into(),
+            Property::Assertion => "fails an assertion".into(),
+            _ => format!("violates {}", property.name()),
+        };
+        let text = format!("With this code, the schedule no longer {violates}.");
+        let end = format!("The schedule ends here, and no longer {violates}.");
         let notes = [
             note(EventNote::default(), Topic::Fixed, text),
             note(run.note_here(), Topic::Fixed, end),

@@ -136,6 +136,22 @@ fn the_fix_survives_the_same_schedule() {
 }
 
 #[test]
+fn a_fixed_error_is_described_in_plain_words() {
+    for (error, outcome) in [
+        ("null.x;", "no longer makes a handler throw."),
+        ("assert(false);", "no longer fails an assertion."),
+    ] {
+        let mut user = with_code(&format!("function propose(v) {{ {error} learn(v); }}"));
+        user.open_counterexample();
+        user.finish();
+        user.retype(error, "");
+        user.finish();
+        let text = caption(&user, "A former counterexample: With this code");
+        assert!(text.ends_with(outcome), "{text}");
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn a_counterexample_names_its_crash_and_its_duplicate() {
     for (id, heading) in [("disk", "A crash"), ("duplicates", "A duplicate")] {
