@@ -19,7 +19,7 @@ pub fn brand(dispatch: &Dispatch) -> Html {
 }
 
 /// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
-pub fn edit_as_code(page: &Page) -> Html {
+fn edit_as_code(page: &Page) -> Html {
     // The example follows every rule.
     let label = if page.scenario().setup.rules().is_empty() {
         "Edit this as code"

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
-use crate::app::built_in::navigation::edit_as_code;
 use crate::app::state::Suggestion;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
@@ -97,7 +96,6 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
                 { for parts.iter().map(listing) }
             </Fold>
             <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
-            <p>{ edit_as_code(page) }</p>
         </section>
     }
 }
