@@ -353,9 +353,12 @@ export class Editor {
 
   /** Shows an error below its line, or removes the one that is shown. */
   showProblem(/** @type {number | undefined} */ number, /** @type {string} */ message) {
-    const widget = Decoration.widget({ widget: new ProblemWidget(message), block: true, side: 1 });
-    this.view.dispatch({
-      effects: problems.set.of(number ? [...this.#lines('fails', [number]), widget.range(this.line(number).to)] : []),
-    });
+    const end = this.line(number ?? 1).to,
+      isLast = end === this.view.state.doc.length;
+    // The error belongs to the start of the next line, if there is one. After a block at the end of a line, CodeMirror
+    // overlooks the line break when it reads typed text from the DOM, and so deletes it.
+    const widget = Decoration.widget({ widget: new ProblemWidget(message), block: true, side: isLast ? 1 : -1 });
+    const shown = [...this.#lines('fails', [number]), widget.range(isLast ? end : end + 1)];
+    this.view.dispatch({ effects: problems.set.of(number ? shown : []) });
   }
 }

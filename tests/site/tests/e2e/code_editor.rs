@@ -224,6 +224,43 @@ fn events_lists_the_output_of_top_level_code() {
 }
 
 #[test]
+fn typing_beside_an_error_changes_nothing_else() {
+    const VIEW: &str = "const { view } = document.querySelector('.cm-content').cmTile.root;";
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        page.field("Code").await.click().await.unwrap();
+        // The error stays in place while the user types, as it does until the next pause.
+        stop_timers(&page, 400).await;
+        // A bar marks the caret.
+        for (code, keys, expected) in [
+            ("a)|\nb", ["x", "y"], "a)xy\nb"),
+            ("a)|\nb", [key::BACKSPACE, "x"], "ax\nb"),
+            ("a)|\nb", [key::DELETE, "x"], "a)xb"),
+            ("a)|\nb", [key::ENTER, "x"], "a)\nx\nb"),
+            ("a)\n|b", ["x", "y"], "a)\nxyb"),
+            ("a)\n|", ["x", "y"], "a)\nxy"),
+            ("a\nb)|", [key::ENTER, "x"], "a\nb)\nx"),
+        ] {
+            edit(&page, None, &code.replace('|', "")).await;
+            click(&page, ".result footer button").await;
+            wait_for_text(&page, ".problem", "Syntax error").await;
+            let place =
+                format!("{VIEW} view.dispatch({{ selection: {{ anchor: arguments[0] }} }})");
+            page.eval_with::<()>(&place, vec![json!(code.find('|'))])
+                .await;
+            for key in keys {
+                page.press_key(key).await;
+            }
+            let read = format!("{VIEW} return String(view.state.doc)");
+            page.wait_until(expected, async |page| {
+                page.eval::<String>(&read).await == expected
+            })
+            .await;
+        }
+    });
+}
+
+#[test]
 fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;
