@@ -281,11 +281,16 @@ export class Editor {
     return doc.line(Math.max(1, Math.min(number, doc.lines)));
   }
 
+  #afterIndent(/** @type {number} */ number) {
+    const { from, text } = this.line(number);
+    return from + Math.max(0, text.search(/\S/));
+  }
+
   /** The lines of the statement that starts on a line. */
   statement(/** @type {number} */ number) {
     const { state } = this.view,
       first = this.line(number);
-    const start = first.from + Math.max(0, first.text.search(/\S/));
+    const start = this.#afterIndent(number);
     let node = (ensureSyntaxTree(state, state.doc.length, 20) ?? syntaxTree(state)).resolveInner(start, 1);
     while (node.parent?.parent && node.parent.from >= first.from) node = node.parent;
     const last = node.parent ? state.doc.lineAt(node.to).number : first.number;
@@ -322,6 +327,12 @@ export class Editor {
   /** Marks the first lines of the functions that no run has reached. */
   markUnreached(/** @type {Uint32Array} */ numbers) {
     this.view.dispatch({ effects: unreached.set.of(this.#lines('unreached', [...numbers])) });
+  }
+
+  /** Reveals a line. Unless the user is in the editor, the caret goes there too, ready for an edit. */
+  goTo(/** @type {number} */ number) {
+    if (!this.view.hasFocus) this.view.dispatch({ selection: { anchor: this.#afterIndent(number) } });
+    this.reveal(number);
   }
 
   /** Scrolls the statement that starts on a line into view. Its layout is read together with CodeMirror's own. */

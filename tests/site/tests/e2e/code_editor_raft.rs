@@ -98,5 +98,8 @@ fn a_button_scrolls_back_to_a_famous_bug() {
             page.eval(is_in_view).await
         })
         .await;
+        let at_caret = "const { state } = document.querySelector('.cm-content').cmTile.root.view;
+            return state.doc.lineAt(state.selection.main.head).text";
+        assert!(page.eval::<String>(at_caret).await.contains("votedFor"));
     });
 }

@@ -57,7 +57,7 @@ fn go_to_change(page: &Page, dispatch: &Dispatch) -> Html {
     let label = if page.editor.has_famous_bug() {
         "Go to the bug"
     } else {
-        "Go to what changed since the code last passed"
+        "Go to what differs from the code that passed"
     };
     let (editor, dispatch) = (page.editor.clone(), dispatch.clone());
     let onclick = move |_| {
@@ -150,7 +150,7 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
         |(_, request)| match request {
             Some((_, Request::Undo)) => editor().undo(),
             Some((_, Request::Redo)) => editor().redo(),
-            Some((_, Request::Reveal(line))) => editor().reveal(*line),
+            Some((_, Request::Reveal(line))) => editor().go_to(*line),
             Some((_, Request::Replace(source))) => editor().replace(source),
             None => {}
         },
