@@ -369,3 +369,13 @@ fn an_object_with_one_field_keeps_its_name_on_a_card() {
         );
     }
 }
+
+#[test]
+fn a_cluster_without_acceptors_asks_for_one() {
+    let mut user = example("paxos");
+    for name in ["A", "B", "C"] {
+        user.remove(name);
+    }
+    let (kind, text) = user.check();
+    assert!(kind == "none" && text.contains("Add an acceptor"), "{text}");
+}

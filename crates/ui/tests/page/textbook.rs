@@ -137,6 +137,11 @@ fn the_cluster_and_its_values_travel_to_the_editor() {
 }
 
 #[test]
+fn a_blank_canvas_opens_the_example_with_its_own_cluster() {
+    assert_eq!(open(OpenAction::Blank).page.code_url(), "./?code=paxos");
+}
+
+#[test]
 fn a_lone_proposer_gets_a_rival_in_the_editor() {
     let url = open(OpenAction::BuiltIn("hello")).page.code_url();
     let run: Run = Run::from_link(url.strip_prefix("./?code=paxos#").unwrap()).unwrap();

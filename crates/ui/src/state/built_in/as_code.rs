@@ -38,6 +38,10 @@ impl Page {
     /// Returns the URL of this protocol's example program, with this run's processes and values.
     pub fn code_url(&self) -> String {
         let (session, shown) = (self.session.borrow(), self.scenario());
+        let example = format!("./?code={}", shown.setup.protocol.name());
+        if shown.setup.processes.is_empty() {
+            return example;
+        }
         let given = session
             .run()
             .commands()
@@ -90,10 +94,6 @@ impl Page {
             ..Scenario::new(setup, script)
         };
         let link = Run::new(scenario.into()).map(|run| format!("#{}", run.to_link()));
-        format!(
-            "./?code={}{}",
-            shown.setup.protocol.name(),
-            link.unwrap_or_default()
-        )
+        example + &link.unwrap_or_default()
     }
 }
