@@ -15,6 +15,7 @@ mod code_editor_raft;
 mod comparison;
 mod crashes;
 mod editor_storage;
+mod editor_typing;
 mod embed_api;
 mod embed_display;
 mod embed_element;
