@@ -371,11 +371,20 @@ fn an_object_with_one_field_keeps_its_name_on_a_card() {
 }
 
 #[test]
-fn a_cluster_without_acceptors_asks_for_one() {
-    let mut user = example("paxos");
-    for name in ["A", "B", "C"] {
-        user.remove(name);
+fn a_cluster_that_lacks_a_role_asks_for_it() {
+    for (names, advice) in [
+        (&["A", "B", "C"][..], "Add an acceptor"),
+        (&["P", "Q"], "Add a proposer"),
+    ] {
+        let mut user = example("paxos");
+        for name in names {
+            user.remove(name);
+        }
+        let (kind, text) = user.check();
+        assert!(kind == "none" && text.contains(advice), "{text}");
+        assert_eq!(
+            user.page.advice().why == "Add a proposer.",
+            names.contains(&"P")
+        );
     }
-    let (kind, text) = user.check();
-    assert!(kind == "none" && text.contains("Add an acceptor"), "{text}");
 }

@@ -194,6 +194,16 @@ impl Checks {
         self.stages[..self.graded].iter().all(Stage::passes)
     }
 
+    /// Names a role that every check needs and that no process has.
+    pub(super) fn missing_role(&self) -> Option<&'static str> {
+        let roles = || self.processes.iter().map(|process| process.roles);
+        if !roles().any(|roles| roles.acceptor) {
+            Some("an acceptor")
+        } else {
+            (!roles().any(|roles| roles.proposer)).then_some("a proposer")
+        }
+    }
+
     /// Returns the first lines of the functions that the latest random runs have not reached.
     pub fn unreached_lines(&self) -> Vec<u32> {
         let latest = self

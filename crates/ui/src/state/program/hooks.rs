@@ -267,7 +267,12 @@ impl Build for Page {
         if self.is_at_rest() && !self.prepared().is_empty() {
             advice.why = "Press Play to propose.".into();
         } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
-            advice.why = self.profile().input.prompt.into();
+            let processes = &self.scenario().setup.processes;
+            advice.why = if processes.iter().any(|process| process.roles.proposer) {
+                self.profile().input.prompt.into()
+            } else {
+                "Add a proposer.".into()
+            };
         }
         self.offer_restarts(cluster, names, &mut advice);
         advice

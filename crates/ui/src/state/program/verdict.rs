@@ -334,12 +334,8 @@ impl Page {
     /// Returns the verdict on the current code.
     pub fn verdict(&self) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
-        let lacks_acceptor = |checks: &Checks| {
-            let mut processes = checks.processes.iter();
-            processes.all(|process| !process.roles.acceptor)
-        };
-        if editor.checks.as_deref().is_some_and(lacks_acceptor) {
-            return Verdict::new("none", "", "Add an acceptor to start the check.");
+        if let Some(role) = editor.checks.as_deref().and_then(Checks::missing_role) {
+            return Verdict::new("none", "", format!("Add {role} to start the check."));
         }
         if let Some(problem) = editor
             .problem
