@@ -4,7 +4,8 @@
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
 use paxos_ui::state::{
-    Action, ClusterAction, DeliveryAction, NarrateAction, StageItem, TimeAction, ViewAction,
+    Action, Build, ClusterAction, DeliveryAction, HistoryAction, NarrateAction, StageItem,
+    TimeAction, ViewAction,
 };
 
 use crate::protocol::{catalog, example, paxos, with_code, with_document};
@@ -83,6 +84,33 @@ fn undo_takes_back_what_was_done_last() {
     user.code(CodeAction::Edited(original.into(), Some(Rewind::Undo)));
     user.redo();
     assert_eq!(user.page.editor.request, Some((1, Request::Redo)));
+}
+
+#[test]
+fn undo_of_code_does_not_wait_for_the_worker() {
+    let user = paxos();
+    let edit = CodeAction::Edited((user.source() + "let mine;").into(), None);
+    let mut page = user.page.reduce(Action::Code(edit));
+    page = page.reduce(Action::Code(CodeAction::Settle));
+    assert!(page.is_loading());
+    for serial in 0..2 {
+        page = page.reduce(Action::History(HistoryAction::Undo));
+        assert_eq!(page.editor.request, Some((serial, Request::Undo)));
+    }
+}
+
+#[test]
+fn a_waiting_undo_does_not_remove_what_is_typed_next() {
+    let mut user = paxos();
+    let open = CodeAction::Open(Document::blank(false).into(), false);
+    user.page = user.page.reduce(Action::Code(open));
+    user.page = user.page.reduce(Action::History(HistoryAction::Undo));
+    assert!(user.page.is_loading());
+    user.code(CodeAction::Edited(
+        (user.source() + "let mine;").into(),
+        None,
+    ));
+    assert_eq!(user.page.editor.request, None);
 }
 
 #[test]

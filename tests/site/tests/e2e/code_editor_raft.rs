@@ -1,7 +1,7 @@
 //! Tests the code editor with JavaScript programs that have a replicated log: Raft, a well-known Raft bug, and Paxos
 //! beside Raft. The logic is tested natively, in `crates/ui-programs`.
 
-use site_tests::browser_test;
+use site_tests::{browser_test, key};
 
 use crate::code_editor::{click, edit, open, seek, text, wait_for_text};
 
@@ -100,6 +100,12 @@ fn a_button_scrolls_back_to_a_famous_bug() {
         .await;
         let at_caret = "const { state } = document.querySelector('.cm-content').cmTile.root.view;
             return state.doc.lineAt(state.selection.main.head).text";
+        assert!(page.eval::<String>(at_caret).await.contains("votedFor"));
+        page.press_key(key::ENTER).await;
+        page.wait_until("the code has the focus", async |page| {
+            page.focused_name().await == "Code"
+        })
+        .await;
         assert!(page.eval::<String>(at_caret).await.contains("votedFor"));
     });
 }

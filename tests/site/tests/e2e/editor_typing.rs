@@ -55,6 +55,29 @@ fn typing_beside_an_error_changes_nothing_else() {
 }
 
 #[test]
+fn each_undo_takes_effect_before_the_next_key() {
+    // Only microtasks run between two key presses on a busy page.
+    let script = "const { view } = document.querySelector('.cm-content').cmTile.root, lines = [];
+        const microtasks = async () => { for (let i = 0; i < 20; i++) await null; };
+        return (async () => {
+            for (const insert of ['1', '2', '3']) {
+                view.dispatch({ changes: { from: 0, insert }, userEvent: 'input.paste' });
+                await microtasks();
+            }
+            for (const key of ['z', 'z', 'y']) {
+                view.contentDOM.dispatchEvent(new KeyboardEvent('keydown', { key, ctrlKey: true, cancelable: true }));
+                await microtasks();
+                lines.push(view.state.doc.line(1).text.match(/^\\d*/)[0]);
+            }
+            return lines;
+        })()";
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        assert_eq!(page.eval::<Vec<String>>(script).await, ["21", "1", "21"]);
+    });
+}
+
+#[test]
 fn an_error_leaves_the_last_run_and_undo_brings_the_code_back() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;

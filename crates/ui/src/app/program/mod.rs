@@ -34,7 +34,8 @@ impl Reducible for Page {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        let page = Build::reduce(self, action);
+        let page = Build::reduce(self.clone(), action);
+        pane::update_editor(&self, &page);
         glue::send_batch(&page);
         page
     }

@@ -2,6 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::brief::brief;
@@ -10,6 +11,7 @@ use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
 use crate::app::browser::dom::window_size;
+use crate::app::browser::focus::focus_soon;
 use crate::app::browser::identity::ByAddress;
 use crate::app::playback::controls::undo_and_redo;
 use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
@@ -60,7 +62,11 @@ fn go_to_change(page: &Page, dispatch: &Dispatch) -> Html {
         "Go to what differs from the code that passed"
     };
     let (editor, dispatch) = (page.editor.clone(), dispatch.clone());
-    let onclick = move |_| {
+    let onclick = move |event: MouseEvent| {
+        // Only a key press moves the focus to the code. After a tap, that would open a keyboard that covers it.
+        if event.detail() == 0 {
+            focus_soon(".cm-content");
+        }
         if let Some(&line) = editor.changed_lines().first() {
             let reveal = Request::Reveal(line as u32);
             dispatch.dispatch(Action::Code(CodeAction::Request(reveal)));
@@ -132,29 +138,35 @@ pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     });
 }
 
-/// Subscribes to the code editor's events, and sends it the open program's code, commands such as Undo, and the lines
-/// to highlight.
+/// Gives the code editor the document or the request, such as Undo, that an action has produced. This cannot be a Yew
+/// effect, which a busy page postpones until after the user's next keys. A microtask runs before those, and after the
+/// reducer has released the page.
+pub fn update_editor(before: &Page, after: &Page) {
+    let (old, new) = (&before.editor, &after.editor);
+    if new.opened != old.opened {
+        let document = new.document.clone();
+        spawn_local(async move { editor().open(&document.id, &document.source) });
+    } else if new.request != old.request
+        && let Some((_, request)) = new.request.clone()
+    {
+        spawn_local(async move {
+            match request {
+                Request::Undo => editor().undo(),
+                Request::Redo => editor().redo(),
+                Request::Reveal(line) => editor().go_to(line),
+                Request::Replace(source) => editor().replace(&source),
+            }
+        });
+    }
+}
+
+/// Subscribes to the code editor's events, and sends it the lines to highlight.
 #[hook]
 pub fn use_editor(page: &Page, dispatch: &Dispatch) {
     let state = &page.editor;
-    let (document, listener) = (state.document.clone(), dispatch.clone());
+    let listener = dispatch.clone();
     use_effect_with((), move |()| listen(&listener));
-    use_effect_with(state.opened, move |&opened| {
-        if opened > 0 {
-            editor().open(&document.id, &document.source);
-        }
-    });
     use_effect_with(state.document.id.clone(), |id| editor().rename(id));
-    use_effect_with(
-        (state.opened, state.request.clone()),
-        |(_, request)| match request {
-            Some((_, Request::Undo)) => editor().undo(),
-            Some((_, Request::Redo)) => editor().redo(),
-            Some((_, Request::Reveal(line))) => editor().go_to(*line),
-            Some((_, Request::Replace(source))) => editor().replace(source),
-            None => {}
-        },
-    );
 
     let is_typing = state.is_typing;
     let dispatch = dispatch.clone();

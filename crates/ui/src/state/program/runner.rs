@@ -12,7 +12,7 @@ use paxos_program::playground::Batch;
 use super::action::CodeAction;
 use super::loading::{Loaded, play_on};
 use super::queues::{Runner, Task};
-use crate::state::{Action, Build, Page};
+use crate::state::{Action, Build, HistoryAction, Page};
 
 /// How many steps of a run's future are computed in the background, for the time slider and for exported files.
 const FORECAST_STEPS: u64 = 400;
@@ -42,10 +42,28 @@ impl Page {
         if self.editor.is_typing && needs_code && !action.is_by_clock() {
             self = self.reduce(Action::Code(CodeAction::Settle));
         }
+        // An Undo or Redo that is still waiting must not apply to what is typed after it.
+        if let Action::Code(CodeAction::Edited(_, None)) = action {
+            let is_rewind = |action: &Action| {
+                matches!(
+                    action,
+                    Action::History(HistoryAction::Undo | HistoryAction::Redo)
+                )
+            };
+            runner
+                .actions
+                .borrow_mut()
+                .retain(|action| !is_rewind(action));
+        }
+        let is_next = runner.actions.borrow().iter().all(Action::is_by_clock);
         match action {
             Action::Code(CodeAction::Answered(reply)) => runner.remote.receive(reply),
             Action::Code(action) if !action.needs_run() => {
                 self = self.changed(|page| page.reduce_code(action))
+            }
+            // The code editor's own history does not need the worker.
+            Action::History(action) if is_next && self.is_for_code(&action) => {
+                self = self.changed(|page| page.undo_code(&action))
             }
             // Drop the clock's ticks while waiting, so that they do not pile up.
             action if action.is_by_clock() && self.is_stalled() => {}
