@@ -329,9 +329,12 @@ export class Editor {
     this.view.dispatch({ effects: unreached.set.of(this.#lines('unreached', [...numbers])) });
   }
 
-  /** Reveals a line. Unless the user is in the editor, the caret goes there too, ready for an edit. */
-  goTo(/** @type {number} */ number) {
-    if (!this.view.hasFocus) this.view.dispatch({ selection: { anchor: this.#afterIndent(number) } });
+  /** Reveals a line, and puts the caret there. A tap only reveals it, because a keyboard would open and cover it. */
+  goTo(/** @type {number} */ number, /** @type {boolean} */ isByKey) {
+    if (isByKey || !matchMedia('(pointer: coarse)').matches) {
+      this.view.dispatch({ selection: { anchor: this.#afterIndent(number) } });
+      this.view.focus();
+    }
     this.reveal(number);
   }
 

@@ -9,7 +9,7 @@ use paxos_view::view::events::{has_row, sentence};
 use paxos_view::view::table::Tone;
 use serde_json::{Value, json};
 
-use crate::protocol::{FOLDER, catalog, example, with_code, with_document};
+use crate::protocol::{FOLDER, catalog, example, unscripted_paxos, with_code, with_document};
 use crate::user::User;
 
 fn case(name: &str) -> String {
@@ -376,15 +376,12 @@ fn a_cluster_that_lacks_a_role_asks_for_it() {
         (&["A", "B", "C"][..], "Add an acceptor"),
         (&["P", "Q"], "Add a proposer"),
     ] {
-        let mut user = example("paxos");
+        let mut user = unscripted_paxos();
         for name in names {
             user.remove(name);
         }
         let (kind, text) = user.check();
         assert!(kind == "none" && text.contains(advice), "{text}");
-        assert_eq!(
-            user.page.advice().why == "Add a proposer.",
-            names.contains(&"P")
-        );
+        assert_eq!(user.page.advice().why, format!("{advice}."));
     }
 }

@@ -98,14 +98,29 @@ fn a_button_scrolls_back_to_a_famous_bug() {
             page.eval(is_in_view).await
         })
         .await;
-        let at_caret = "const { state } = document.querySelector('.cm-content').cmTile.root.view;
-            return state.doc.lineAt(state.selection.main.head).text";
-        assert!(page.eval::<String>(at_caret).await.contains("votedFor"));
-        page.press_key(key::ENTER).await;
-        page.wait_until("the code has the focus", async |page| {
+    });
+}
+
+#[test]
+fn typing_goes_to_the_bug_after_tabbing_through_the_code() {
+    browser_test(async |page| {
+        let page = open(page, "stale-vote").await;
+        wait_for_text(&page, ".cm-line.changed", "voteGranted").await;
+        page.wait_until("Tab reaches the code", async |page| {
+            page.press_key(key::TAB).await;
             page.focused_name().await == "Code"
         })
         .await;
-        assert!(page.eval::<String>(at_caret).await.contains("votedFor"));
+        for key in [key::TAB, key::ENTER, "7"] {
+            page.press_key(key).await;
+        }
+        let script =
+            "return String(document.querySelector('.cm-content').cmTile.root.view.state.doc)";
+        let code: String = page.eval(script).await;
+        let typed = code.lines().find(|line| line.trim_start().starts_with('7'));
+        assert!(
+            typed.is_some_and(|line| line.contains("voteGranted")),
+            "{typed:?}"
+        );
     });
 }

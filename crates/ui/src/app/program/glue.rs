@@ -44,8 +44,10 @@ extern "C" {
     pub fn undo(this: &Editor);
     #[wasm_bindgen(method)]
     pub fn redo(this: &Editor);
+    #[wasm_bindgen(method)]
+    pub fn reveal(this: &Editor, line: u32);
     #[wasm_bindgen(method, js_name = goTo)]
-    pub fn go_to(this: &Editor, line: u32);
+    pub fn go_to(this: &Editor, line: u32, is_by_key: bool);
     #[wasm_bindgen(method)]
     pub fn mark(this: &Editor, marks: &str);
     #[wasm_bindgen(method, js_name = markChanged)]

@@ -11,7 +11,6 @@ use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
 use crate::app::browser::dom::window_size;
-use crate::app::browser::focus::focus_soon;
 use crate::app::browser::identity::ByAddress;
 use crate::app::playback::controls::undo_and_redo;
 use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
@@ -47,29 +46,24 @@ pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
             <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
                 { brief(page, dispatch) }
                 <Listing />
-                if page.editor.before_edit.is_some() { { go_to_change(page, dispatch) } }
+                if page.editor.before_edit.is_some() { { go_to_change(page) } }
             </section>
             { verdict(page, dispatch) }
         </>
     }
 }
 
-/// Draws the button that scrolls to the first marked line. Finding that line takes too long for every rendering.
-fn go_to_change(page: &Page, dispatch: &Dispatch) -> Html {
+/// Draws the button that goes to the first marked line. Finding that line takes too long for every rendering.
+fn go_to_change(page: &Page) -> Html {
     let label = if page.editor.has_famous_bug() {
         "Go to the bug"
     } else {
         "Go to what differs from the code that passed"
     };
-    let (editor, dispatch) = (page.editor.clone(), dispatch.clone());
+    let state = page.editor.clone();
     let onclick = move |event: MouseEvent| {
-        // Only a key press moves the focus to the code. After a tap, that would open a keyboard that covers it.
-        if event.detail() == 0 {
-            focus_soon(".cm-content");
-        }
-        if let Some(&line) = editor.changed_lines().first() {
-            let reveal = Request::Reveal(line as u32);
-            dispatch.dispatch(Action::Code(CodeAction::Request(reveal)));
+        if let Some(&line) = state.changed_lines().first() {
+            editor().go_to(line as u32, event.detail() == 0);
         }
     };
     html! { <button type="button" class="changes" {onclick}>{ label }</button> }
@@ -153,7 +147,7 @@ pub fn update_editor(before: &Page, after: &Page) {
             match request {
                 Request::Undo => editor().undo(),
                 Request::Redo => editor().redo(),
-                Request::Reveal(line) => editor().go_to(line),
+                Request::Reveal(line) => editor().reveal(line),
                 Request::Replace(source) => editor().replace(&source),
             }
         });

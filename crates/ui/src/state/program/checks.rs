@@ -164,6 +164,16 @@ impl Stage {
     }
 }
 
+/// Names a role that every run and every check needs, and that no process has.
+pub(super) fn missing_role(processes: &[ProcessSpec]) -> Option<&'static str> {
+    let roles = || processes.iter().map(|process| process.roles);
+    if roles().any(|roles| roles.acceptor) {
+        (!roles().any(|roles| roles.proposer)).then_some("a proposer")
+    } else {
+        Some("an acceptor")
+    }
+}
+
 /// A check or test for the worker to run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Job {
@@ -192,16 +202,6 @@ impl Checks {
     /// Returns whether all stages that decide the verdict have passed.
     pub(super) fn have_passed(&self) -> bool {
         self.stages[..self.graded].iter().all(Stage::passes)
-    }
-
-    /// Names a role that every check needs and that no process has.
-    pub(super) fn missing_role(&self) -> Option<&'static str> {
-        let roles = || self.processes.iter().map(|process| process.roles);
-        if !roles().any(|roles| roles.acceptor) {
-            Some("an acceptor")
-        } else {
-            (!roles().any(|roles| roles.proposer)).then_some("a proposer")
-        }
     }
 
     /// Returns the first lines of the functions that the latest random runs have not reached.

@@ -8,6 +8,7 @@ use paxos_program::playground::{
     differing, empty_run, outcome, start_run, startup_output, unmarked_outcome, violated_by,
 };
 
+use super::checks::missing_role;
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
 use super::{CodeAction, Editor};
@@ -267,11 +268,9 @@ impl Build for Page {
         if self.is_at_rest() && !self.prepared().is_empty() {
             advice.why = "Press Play to propose.".into();
         } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
-            let processes = &self.scenario().setup.processes;
-            advice.why = if processes.iter().any(|process| process.roles.proposer) {
-                self.profile().input.prompt.into()
-            } else {
-                "Add a proposer.".into()
+            advice.why = match missing_role(&self.scenario().setup.processes) {
+                Some(role) => format!("Add {role}."),
+                None => self.profile().input.prompt.into(),
             };
         }
         self.offer_restarts(cluster, names, &mut advice);

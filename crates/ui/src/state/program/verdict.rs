@@ -7,7 +7,7 @@ use paxos_program::Program;
 use paxos_program::playground::{AgreementIn, headline};
 
 use super::catalog::Entry;
-use super::checks::{Checks, Options, Stage};
+use super::checks::{Checks, Options, Stage, missing_role};
 use super::report::{Limit, Outcome, Report};
 use crate::state::Page;
 
@@ -334,7 +334,9 @@ impl Page {
     /// Returns the verdict on the current code.
     pub fn verdict(&self) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
-        if let Some(role) = editor.checks.as_deref().and_then(Checks::missing_role) {
+        if let Some(checks) = &editor.checks
+            && let Some(role) = missing_role(&checks.processes)
+        {
             return Verdict::new("none", "", format!("Add {role} to start the check."));
         }
         if let Some(problem) = editor
