@@ -33,6 +33,7 @@ const PROVIDED = [
 const isPredefined = (/** @type {string} */ name) =>
   RESERVED.includes(name) || PROVIDED.includes(name) || isGlobal(name);
 
+const COMMENTS_AND_STRINGS = /\/\/.*|\/\*.*?(\*\/|$)|"[^"]*("|$)|'[^']*('|$)|`[^`]*(`|$)/g;
 const TYPE_ALIAS = /^\s*(export\s+)?type\s+\w+\s*[=<]/;
 const GENERICS = /\w<[\w\s[\]<>,|{}:;?"']+>\s*([({=;]|$)/;
 const TYPE_SYNTAX =
@@ -69,7 +70,8 @@ function parseProgram(source) {
   } catch (error) {
     const { loc, pos, message } = /** @type {any} */ (error);
     if (!loc) refuse('the code is nested too deeply. Split it into functions', 1);
-    const [text, rest] = [source.split('\n')[loc.line - 1], source.slice(pos).replace(/^\?(?=:)/, '')];
+    const text = source.split('\n')[loc.line - 1].replace(COMMENTS_AND_STRINGS, '""');
+    const rest = source.slice(pos).replace(/^\?(?=:)/, '');
     const cause = message.replace(/ \(\d+:\d+\)$/, '');
     if (hasLineNumbers(source))
       refuse('the lines start with line numbers, which are not part of the code. Copy it again without them', loc.line);

@@ -60,6 +60,7 @@ function explain({ message }, line) {
   if (message.endsWith(' of undefined')) return message + hintAtDisk(message, line);
   const [, name] = /^'?([\w$]+)'? is not defined$/.exec(message) ?? [];
   if (!name) return message;
+  if (own(step.process.disk, name) !== undefined) return `${name} is not defined. Did you mean \`disk.${name}\`?`;
   return isUnsupported(name)
     ? `\`${name}\` is standard in browsers or Node.js, but is not supported here`
     : `${name} is not defined. Check its spelling, or declare it. A program gets \`send\`, \`learn\`, \`me\`, \`sender\`, \`acceptors\` and the rest of the contract`;

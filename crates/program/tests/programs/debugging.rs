@@ -316,6 +316,10 @@ fn an_exception_suggests_the_next_step() {
             "of undefined. `disk` starts empty, so write `disk.log ??= …`",
         ),
         (
+            in_propose("disk.term = 0; learn(term)"),
+            "term is not defined. Did you mean `disk.term`?",
+        ),
+        (
             in_propose("btoa(value)"),
             "`btoa` is standard in browsers or Node.js, but is not supported",
         ),
@@ -335,6 +339,21 @@ fn an_exception_suggests_the_next_step() {
                 .as_deref(),
             &[part],
         );
+    }
+}
+
+#[test]
+fn comments_and_strings_are_no_evidence_of_typescript() {
+    for (line, is_typescript) in [
+        ("= 1; // It stays as it is.", false),
+        ("/* as is */ = 1;", false),
+        ("console.log('as planned' 1);", false),
+        ("console.log(\"as planned);", false),
+        ("const n = 'a' as string; // A comment", true),
+    ] {
+        let source = format!("function propose() {{}}\n{line}");
+        let cause = test(&source, &json!({"steps": 100})).err().unwrap().cause;
+        assert_eq!(cause.contains("TypeScript"), is_typescript, "{cause}");
     }
 }
 
