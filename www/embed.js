@@ -19,6 +19,9 @@
   const PATIENCE = 15_000;
   /** The same, if not even its page comes. */
   const LONG_PATIENCE = 40_000;
+  const SLIDE = '.reveal .slides section';
+  /** A frame is scaled down to fit, but not below this. */
+  const SMALLEST = 0.4;
   const TITLE = 'Paxos Playground';
   const EVENTS = new Set(['ready', 'event', 'chosen', 'learned', 'violation', 'error']);
 
@@ -55,12 +58,20 @@
   /** Whether what is behind an element is dark. */
   function isDark(element) {
     const dot = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
-    for (let one = element; one && dot; one = one.assignedSlot ?? one.parentElement ?? one.getRootNode().host) {
+    /** From 0 to 255, or undefined for a color that is mostly transparent. */
+    const brightness = color => {
+      if (!dot) return undefined;
       dot.clearRect(0, 0, 1, 1);
-      dot.fillStyle = getComputedStyle(one).backgroundColor;
+      dot.fillStyle = color;
       dot.fillRect(0, 0, 1, 1);
       const [red, green, blue, alpha] = dot.getImageData(0, 0, 1, 1).data;
-      if (alpha > 127) return red * 0.299 + green * 0.587 + blue * 0.114 < 128;
+      return alpha > 127 ? red * 0.299 + green * 0.587 + blue * 0.114 : undefined;
+    };
+    // Light text gives away a dark image, gradient or layer, which is not the background color of any ancestor.
+    if (brightness(getComputedStyle(element).color) > 190) return true;
+    for (let one = element; one; one = one.assignedSlot ?? one.parentElement ?? one.getRootNode().host) {
+      const background = brightness(getComputedStyle(one).backgroundColor);
+      if (background !== undefined) return background < 128;
     }
     // Nothing but the canvas: dark if the page says that it can be, and the reader wants it.
     const { colorScheme } = getComputedStyle(document.documentElement);
@@ -69,12 +80,169 @@
     return dark && (!schemes.includes('light') || matchMedia('(prefers-color-scheme: dark)').matches);
   }
 
+  /** Returns whether a highlighter has added this element to a block: a button, a toolbar or line numbers. */
+  function isDecoration(element, style, around) {
+    if (element.matches('button, svg, script, style, summary, [aria-hidden=true]') || style.display === 'none') return true;
+    const isFixed = ({ userSelect, webkitUserSelect }) => (userSelect ?? webkitUserSelect) === 'none';
+    return /^\s*(\d[\d\s]*|copy\s*)$/i.test(element.textContent) && (
+      element.matches('td') || style.position === 'absolute' || (isFixed(style) && !isFixed(around))
+      || /\blnt?\b|line-?n|gutter|copy/i.test(element.className));
+  }
+
+  /** Returns the lines of an element as they are displayed. Unlike `innerText`, this works while it is hidden. */
+  function readLines(root) {
+    const isCode = root.closest('pre') !== null;
+    let text = '';
+    /** An element has ended the line, so a line break right after it is not displayed. */
+    let isEnded = false;
+    const endLine = () => {
+      if (/.$/.test(text)) text += '\n';
+    };
+    const visit = (parent, around) => {
+      const isRow = around.display.includes('flex') && around.flexDirection === 'row';
+      for (const node of parent.childNodes) {
+        if (node instanceof Text || node.localName === 'br') {
+          const more = node.data ?? '\n';
+          text += isEnded ? more.replace(/^\n/, '') : more;
+          isEnded = false;
+        } else if (node instanceof Element) {
+          const style = getComputedStyle(node);
+          if (isCode && isDecoration(node, style, around)) continue;
+          const isLine = node.matches('div, p, li, tr') || (!isRow && /^(block|flex|grid|table-row)$/.test(style.display));
+          if (isLine) endLine();
+          const before = text;
+          // Markdown makes a heading of a comment.
+          if (/^h\d$/.test(node.localName)) text += `# ${node.textContent.trim().replace(/\s+/g, ' ')}\n`;
+          else visit(node, style);
+          if (isLine) {
+            endLine();
+            isEnded = text !== before;
+          }
+        }
+      }
+    };
+    visit(root, getComputedStyle(root));
+    return text;
+  }
+
+  /** Returns the script, scenario or id that a `pre` or the element itself displays. */
+  function readBlock(block) {
+    const codes = block.matches('pre') ? [...block.querySelectorAll(':scope > code')] : [];
+    // A label is outside the code. Some highlighters have a code for each line, and reveal.js adds copies as fragments.
+    const text = readLines(codes.length === 1 || codes[1]?.matches('.fragment') ? codes[0] : block)
+      .replace(/^\s*(```|~~~).*\n?/gm, '')
+      // Jupyter repeats the language as the first line.
+      .replace(/^\s*paxos *\n|^ *\n/i, '');
+    return /^\s*\S+\s*$/.test(text) ? text.trim() : text;
+  }
+
+  const ARROW = String.raw`\s(prepare|accept)s?( in round \d+)?\s*(-?->|–>|→)(?!\s*(promise|accept))`;
+  const ACTION = new RegExp(String.raw`^\s*\S+(${ARROW}| proposes? ("[^"]*"|[^\s.]+)( in round \d+)? *$)`, 'im');
+  const TWO_ACTIONS = new RegExp(String.raw`\sproposes?\s[^]*${ARROW}`, 'i');
+  /** The other lines of a script. A keyword with a capital letter more likely starts a sentence. */
+  const STATEMENT = /^\s*(title|note|servers|acceptors|proposers|learners|quorums?|break|crash|restart|expect|\S+ (retries|crashes|restarts))\b|(promise|accepted|nack) *(->|→)/;
+
+  /** Returns whether a text is meant as a script, even a wrong one. Prose such as “Servers agree on a value” is not. */
+  function isScript(text) {
+    const declarations = text.replace(/#.*|".*"/g, '').match(/^\s*(servers|acceptors)\b.*/gim) ?? [];
+    const isProse = line => /[.!?](\s|$)/.test(line) || /^\s*[SA][a-z]+\b.* (?!and\b)[a-z]{2,}\b/.test(line);
+    return ACTION.test(text) || TWO_ACTIONS.test(text) || !declarations.every(isProse);
+  }
+
+  /** Returns whether the next paragraph after an element, past any headings, is a part of a script. */
+  function isContinued(element) {
+    const texts = document.createTreeWalker(element.getRootNode(), NodeFilter.SHOW_TEXT);
+    texts.currentNode = element;
+    while (texts.nextNode()) {
+      const { data, parentElement: parent } = texts.currentNode;
+      if (!data.trim() || element.contains(parent) || parent?.closest('h1, h2, h3, h4, h5, h6')) continue;
+      return parent?.localName === 'p' && [STATEMENT, ACTION, TWO_ACTIONS].some(form => form.test(data));
+    }
+    return false;
+  }
+
+  /** Returns why the script in an element is not the one that its author wrote, if Markdown has broken the element. */
+  function findDamage(element, paragraph) {
+    // The browser ends the element with the paragraph of its opening tag, …
+    if (paragraph && !/\s$/.test(element.textContent) && isContinued(element)) {
+      return 'Markdown has ended this script at a blank line or comment.';
+    }
+    // … and ignores a closing tag on the last line of another one, so that the rest of the post is inside.
+    let text = '';
+    for (const node of element.childNodes) {
+      if (node.localName === 'pre' || node.querySelector?.('pre')) break;
+      text += node.textContent;
+      if (node.localName === 'p' && text.endsWith('\n') && node.nextElementSibling && isScript(text) && !isContinued(node)) {
+        return 'Markdown has left this element open, because its script has a blank line.';
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether a line of a script has several statements. */
+  function isJoined(text) {
+    const lines = text.trim().split(/\s*\n\s*/);
+    // A title, note or comment may quote anything, but not when it is the whole script.
+    const statements = lines.length === 1 ? lines : lines.map(line => line.replace(/^(title|note)\b.*|["#].*/i, ''));
+    return statements.some(line => TWO_ACTIONS.test(line) || /\b(servers|acceptors)\b.* proposes? /i.test(line));
+  }
+
+  /**
+   * Returns what is written inside an element: `text` is the scenario or program, or null if the content is a fallback.
+   * `isShown` says that the text is the visible content, and `damage` why it is not what the author wrote.
+   */
+  function readContent(element) {
+    const script = element.querySelector(':scope > script:is([type="application/json"], [type="text/plain"])');
+    if (script) return { text: script.textContent };
+    if (['scenario', 'link', 'code'].some(name => element.hasAttribute(name))) return { text: null };
+
+    // Many Markdown processors put the opening tag in a paragraph. A fence then ends both, and the closing tag leaves
+    // an empty paragraph. No framework can hydrate such markup, so the fence can be moved to where it was written.
+    const paragraph = element.parentElement?.localName === 'p' && !element.nextSibling ? element.parentElement : null;
+    let next = paragraph?.nextElementSibling;
+    if (next?.matches(`${NAME}[data-fence]`)) next = next.nextElementSibling;
+    const isFence = next?.matches('pre') || next?.querySelector('pre');
+    if (isFence && next.nextElementSibling?.matches('p:empty') && !element.textContent.trim()) element.append(next);
+
+    const plain = readBlock(element);
+    const damage = findDamage(element, paragraph);
+    if (damage) return { text: plain, isShown: true, damage };
+    const blocks = Array.from(element.querySelectorAll('pre'), readBlock);
+    const isMarked = element.querySelector('.paxos, [class$=-paxos], [class*="-paxos "], [data-language=paxos]');
+    const block = blocks.find(text => isScript(text) || /^\s*\{\s*"/.test(text))
+      ?? blocks.filter(text => isMarked || /^[a-z][a-z\d-]+$/.test(text)).pop();
+    if (block !== undefined) return { text: block, isShown: true };
+    if (!isScript(plain) && !element.textContent.includes('```paxos')) return { text: null };
+    return { text: plain, isShown: true, damage: isJoined(plain) && 'This script has lost its line breaks.' };
+  }
+
+  /** Returns the height that an element may take: its `max-height`, or what its reveal.js slide has left. */
+  function room(element) {
+    const { maxHeight } = getComputedStyle(element);
+    if (maxHeight.endsWith('px')) return parseFloat(maxHeight);
+    const slide = element.closest(SLIDE);
+    if (!slide) return Infinity;
+    const inFlow = [...slide.children].filter(child => getComputedStyle(child).position !== 'absolute');
+    const margin = child => parseFloat(getComputedStyle(child).getPropertyValue('margin-bottom'));
+    const used = Math.max(0, ...inFlow.map(child => child.offsetTop + child.offsetHeight + margin(child)));
+    return slide.closest('.slides').offsetHeight - used + element.offsetHeight;
+  }
+
+  // The probe reports each change of the inherited color. It also gives the element a width where that depends on the
+  // content, as in a centered flex column.
   const STYLE = `
     :host { display: block; position: relative; }
     :host([hidden]) { display: none; }
-    iframe { display: block; width: 100%; border: 0; background: transparent; }
+    iframe { display: block; width: 100%; border: 0; background: transparent; transform-origin: top; }
+    iframe.blank { visibility: hidden; }
     iframe.failed { position: absolute; visibility: hidden; height: 0 !important; }
-    .fallback:not(.shown) { display: none; }
+    .fallback:not(.shown, .early) { display: none; }
+    .plain slot { white-space: pre-line; }
+    .probe { display: grid; grid-template-columns: minmax(0, 720px); transition: color 1ms; }
+    [role=alert] { margin: 0 0 1em; padding: 0.5em 1em; border-left: 4px solid #d33; text-align: start; }
+    @media screen {
+      .early { position: absolute; inset: 0; overflow: auto; }
+    }
     @media print {
       .place { display: none; }
       .fallback.waits { display: block; }
@@ -100,9 +268,16 @@
   class PaxosPlayground extends HTMLElement {
     static observedAttributes = ['scenario', 'code', 'link', 'compare', 'base', 'controls', 'theme', 'speed', 'autoplay', 'predict'];
 
+    /** For markdown.js, which finds the blocks that the element then plays. Not a public method. */
+    static readBlock = readBlock;
+
     #root = this.attachShadow({ mode: 'open' });
     /** The folder with the playground. */
     #base = null;
+    /** What `readContent` returned. */
+    #content = { text: null };
+    /** The content was refused, and the frame shows why instead of a run. */
+    #refused = false;
     #frame = null;
     /** What stands where the frame will be. */
     #place = null;
@@ -110,6 +285,7 @@
     #ends = null;
     #observers = [];
     #timer = 0;
+    #paintTimer = 0;
     /** The playground has spoken, and is there. */
     #greeted = false;
     #ready = false;
@@ -188,7 +364,10 @@
         return Promise.reject(new TypeError(`load: invalid scenario: ${error.message}`));
       }
       if (!text) return Promise.reject(new TypeError('load: the scenario is missing.'));
-      return this.#call('load', { scenario: text });
+      return this.#call('load', { scenario: text }).then(state => {
+        this.#showOutcome(false);
+        return state;
+      });
     }
 
     /** Holds the place, and waits until it comes near. */
@@ -204,8 +383,30 @@
       // In print it stands for a frame that is not loaded.
       fallback.className = 'fallback waits';
       const slot = document.createElement('slot');
+      // A frame costs a document even when it is empty: until it is loaded, something cheap stands there.
+      this.#place = document.createElement('div');
+      this.#place.className = 'place';
+      const probe = document.createElement('div');
+      probe.className = 'probe';
+      fallback.append(slot);
+      this.#root.replaceChildren(this.#place, fallback, probe);
+      style(this.#root);
+      // Only slotted content has the styles that tell its lines.
+      this.#content = readContent(this);
+      const { text, damage, isShown = false } = this.#content;
+      const edited = new MutationObserver(() => {
+        if (readContent(this).text === text) return;
+        this.#end();
+        this.#begin();
+      });
+      edited.observe(this, { subtree: true, childList: true, characterData: true });
+      this.#observers = [edited];
+      // The frame has no picture of the author's own run until it is ready.
+      frame.classList.toggle('blank', isShown);
+      fallback.classList.toggle('early', isShown);
+      fallback.classList.toggle('plain', isShown && !this.firstElementChild);
       // No address shows what stands inside.
-      const leads = this.#base && (this.#inside() === null || this.hasAttribute('link'));
+      const leads = this.#base && (text === null || this.hasAttribute('link'));
       const link = document.createElement(leads ? 'a' : 'span');
       link.textContent = 'The playground did not load here.';
       if (leads) {
@@ -213,34 +414,54 @@
         link.append(' Open it in its own page ↗');
       }
       // What the author wrote inside for this case goes before our own link.
-      link.hidden = this.querySelector(':scope > :not(script)') !== null;
-      fallback.append(slot, link);
-      // A frame costs a document even when it is empty: until it is loaded, something cheap stands there.
-      this.#place = document.createElement('div');
-      this.#place.className = 'place';
-      this.#root.replaceChildren(this.#place, fallback);
-      style(this.#root);
+      link.hidden = isShown || this.querySelector(':scope > :not(script)') !== null;
+      fallback.append(link);
       this.#frame = frame;
       this.#told = 0;
       this.#theme = '';
       this.#size();
+      const problem = text?.includes('<aside class="notes">') || (isShown && this.querySelector('aside.notes'))
+        ? 'reveal.js has taken a “note:” line for speaker notes. Add markdown: { notesSeparator: "^Notes:" } to its configuration.'
+        : damage && `${damage} Put the script in a code fence with the language paxos, or in a <pre> inside the element.`;
+      if (problem) {
+        const alert = Object.assign(document.createElement('p'), { textContent: problem });
+        alert.setAttribute('role', 'alert');
+        fallback.prepend(alert);
+        link.hidden = true;
+        this.#fail(problem);
+        return;
+      }
       if (!this.#base) {
         this.#fail('Cannot locate the playground. Load embed.js from the playground’s folder under its original name, or set the base attribute.');
         return;
       }
       // Not within the callback: the new height is one more change of size.
-      const resized = new ResizeObserver(() => requestAnimationFrame(() => this.#size()));
+      const resized = new ResizeObserver(() => requestAnimationFrame(() => {
+        this.#size();
+        // reveal.js centers a slide again only when the window changes.
+        if (this.closest(SLIDE)) window.dispatchEvent(new Event('resize'));
+      }));
       resized.observe(this);
       const near = new IntersectionObserver(entries => {
         if (entries.some(entry => entry.isIntersecting)) this.#load();
       }, { rootMargin: NEAR });
       near.observe(this);
-      const seen = new IntersectionObserver(entries => {
-        this.#visible = entries[entries.length - 1].isIntersecting;
+      let isInView = false;
+      const look = () => {
+        // The slides before and after the current one can be in view, but transparent.
+        this.#visible = isInView && !this.closest(`${SLIDE}:is(.past, .future)`);
         this.#send({ do: 'visible', visible: this.#visible });
+        // A hidden probe has no transitions.
+        if (this.#visible && this.#greeted) this.#paint();
+      };
+      const seen = new IntersectionObserver(entries => {
+        isInView = entries[entries.length - 1].isIntersecting;
+        look();
       });
       seen.observe(this);
-      this.#observers = [resized, near, seen];
+      const turned = new MutationObserver(look);
+      for (let slide = this; (slide = slide.parentElement?.closest(SLIDE)); ) turned.observe(slide, { attributeFilter: ['class'] });
+      this.#observers.push(resized, near, seen, turned);
       if (this.#calls.size) this.#load();
     }
 
@@ -252,24 +473,28 @@
       this.#observers = [];
       this.#root.replaceChildren();
       this.#frame = this.#ends = null;
-      this.#greeted = this.#ready = false;
+      this.#greeted = this.#ready = this.#refused = false;
     }
 
     /** Loads the frame, if it is not loaded. */
     #load() {
       const frame = this.#frame;
-      if (!frame || !this.#base || frame.hasAttribute('src')) return;
+      if (!frame || this.#failed || frame.hasAttribute('src')) return;
       const { signal } = this.#ends;
       window.addEventListener('message', event => this.#hear(event), { signal });
       frame.addEventListener('load', () => this.#await(PATIENCE), { signal });
       matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#paint(), { signal });
-      // Pages that switch by themselves do it by an attribute, some of them slowly.
-      const switched = new MutationObserver(() => {
+      // Some pages fade from one theme to the other.
+      const repaint = () => {
         this.#paint();
-        setTimeout(() => this.#paint(), 500);
-      });
+        clearTimeout(this.#paintTimer);
+        this.#paintTimer = setTimeout(() => this.#paint(), 500);
+      };
+      this.#root.querySelector('.probe').addEventListener('transitionend', repaint, { signal });
+      // The probe misses a switch that changes only the background.
+      const switched = new MutationObserver(repaint);
       for (const one of [document.documentElement, document.body]) {
-        if (one) switched.observe(one, { attributes: true, attributeFilter: ['class', 'style', 'data-theme', 'data-color-mode', 'data-bs-theme'] });
+        if (one) switched.observe(one, { attributes: true });
       }
       this.#observers.push(switched);
       this.#paint();
@@ -301,7 +526,7 @@
       const link = this.getAttribute('link');
       if (link) url.hash = link.replace(/^[^#]*#/, '');
       const scenario = this.getAttribute('scenario');
-      const inside = this.#inside();
+      const inside = this.#content.text;
       if (embedded) ask('embed', inside !== null ? 'inline' : '');
       if (this.#hasCode()) ask('code', link ? 'link' : this.getAttribute('code') ?? '');
       else if (scenario !== null && inside === null && !link) ask('scenario', scenario);
@@ -331,18 +556,7 @@
 
     /** Whether it shows a program in the code editor. */
     #hasCode() {
-      return this.hasAttribute('code') || /(^|#)js\./.test(this.getAttribute('link')) || /^\s*\{[^]*"program"\s*:/.test(this.#inside());
-    }
-
-    /** The scenario or program that is written inside, if one is. */
-    #inside() {
-      const script = this.querySelector(':scope > script:is([type="application/json"], [type="text/plain"])');
-      if (script) return script.textContent;
-      // Any other content is a text script, unless it is the fallback for another source.
-      if (['scenario', 'link', 'code'].some(name => this.hasAttribute(name))) return null;
-      const block = this.querySelector('pre > code') ?? this.querySelector('pre');
-      const text = (block ?? this).textContent.replace(/^ *\n/, '');
-      return block || /^\s*(servers|acceptors)\b|\b(prepare|accept)\s*(->|→)/im.test(text) ? text : null;
+      return this.hasAttribute('code') || /(^|#)js\./.test(this.getAttribute('link')) || /^\s*\{[^]*"program"\s*:/.test(this.#content.text);
     }
 
     #await(patience) {
@@ -356,6 +570,7 @@
     #fail(message) {
       this.#failed = message;
       this.#frame.classList.add('failed');
+      this.#root.querySelector('.fallback').classList.remove('early');
       this.#root.querySelector('.fallback').classList.add('shown');
       this.#place.remove();
       this.#reject(message);
@@ -384,9 +599,15 @@
       const width = this.clientWidth;
       if (!this.#frame || !width) return;
       const asked = [this.getAttribute('controls'), this.#compares(), this.#asks(), this.hasAttribute('scenario')];
-      const height = this.#root.querySelector('.fallback.shown') ? 160
+      const height = this.#refused ? 160
         : this.#hasCode() ? (asked[0] === 'full' ? 860 : width <= 600 ? 800 : 680) : Math.max(guess(width, ...asked), this.#told);
-      for (const one of [this.#place, this.#frame]) one.style.setProperty('height', `${height}px`);
+      const scale = Math.max(SMALLEST, Math.min(1, room(this) / height));
+      this.#place.style.height = `${height * scale}px`;
+      Object.assign(this.#frame.style, {
+        height: `${height}px`,
+        transform: scale < 1 ? `scale(${scale})` : '',
+        margin: `0 0 ${Math.floor(height * (scale - 1))}px`,
+      });
     }
 
     #call(what, more) {
@@ -458,7 +679,7 @@
       }
       this.#send({ do: 'hello', visible: this.#visible });
       this.#send({ do: 'theme', theme: this.#theme });
-      const inside = this.#inside();
+      const inside = this.#content.text;
       if (inside === null) return;
       // It goes before all that waits.
       const id = this.#next++;
@@ -466,16 +687,26 @@
       this.#send({ do: 'load', id, scenario: inside });
     }
 
+    /** Shows the frame, and the script below it if that was refused: the error names a line. */
+    #showOutcome(isRefused) {
+      if (!this.#frame) return;
+      this.#refused = isRefused;
+      this.#frame.classList.remove('blank');
+      const { classList } = this.#root.querySelector('.fallback');
+      classList.remove('early');
+      classList.toggle('shown', isRefused && this.#content.isShown === true);
+      this.#size();
+    }
+
     #hearEvent(name, detail) {
-      if (name === 'ready' || name === 'error') this.#ready = true;
-      // An error names a line, so show the lines.
-      if (name === 'ready' || name === 'error') {
-        this.#root.querySelector('.fallback').classList.toggle('shown', name === 'error' && this.querySelector('pre') !== null);
-        this.#size();
+      // A later error, such as that of a call, leaves the run as it is.
+      if (name === 'ready' || (name === 'error' && !this.#ready)) {
+        this.#ready = true;
+        this.#showOutcome(name === 'error' && !this.#failed && this.#content.text !== null && !this.#hasCode());
       }
       const title = detail?.scenario?.title;
       if (name === 'ready' && title && this.#frame.title === TITLE) this.#frame.title = `${TITLE}: ${title}`;
-      if (name === 'ready' && this.#plays() && this.#inside() !== null) this.play().catch(() => {});
+      if (name === 'ready' && this.#plays() && this.#content.text !== null) this.play().catch(() => {});
       this.#dispatch(name, detail);
       this.#flush();
     }

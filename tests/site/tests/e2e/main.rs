@@ -49,6 +49,7 @@ mod older_browsers;
 mod page_load;
 mod panels;
 mod playback;
+mod posts;
 mod presentation;
 mod printing;
 mod programs;
