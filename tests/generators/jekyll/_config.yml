@@ -1,0 +1,3 @@
+title: Jekyll
+baseurl: /blog
+theme: minima
