@@ -66,8 +66,10 @@ impl Page {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
         // Until time has passed, the run shows its first note, title or summary instead.
         let has_begun = run.cursor().time > run.stops().start.unwrap_or_default().time;
+        // A text script's commentary says how its line ends, which is what a quiz asks.
+        let spoils = self.is_quiz_on() && run.cluster().is_scripted();
         commentary(run, run.stops(), passed)
-            .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
+            .filter(|_| has_begun && !spoils && self.time.mode != Mode::Rewinding)
     }
 
     /// Returns how long playback waits at the current note, in milliseconds. Returns `None` unless playback then

@@ -16,11 +16,10 @@ pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> O
     let has_notes = match run.narration() {
         Some(narration) if narration.notes_only && run.has_notes() => return None,
         Some(_) => run.has_notes(),
-        // The notes of a lesson or a text script tell its whole story.
-        None if run.is_lesson()
-            || run.cluster().is_scripted() && !run.scenario().notes.is_empty() =>
-        {
-            return None;
+        // The notes of a lesson tell its whole story.
+        None if run.is_lesson() => return None,
+        None if run.cluster().is_scripted() && !run.scenario().notes.is_empty() => {
+            return line_in_progress(run, stops, passed);
         }
         None => !run.scenario().notes.is_empty(),
     };
@@ -45,4 +44,13 @@ pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> O
         })
         .filter(|_| run.cursor().steps > since)
         .or_else(|| run.caption_since(since, &names, &is_notable))
+}
+
+/// Returns the caption of the text script's line whose messages are moving. Its stop comes only once they have arrived,
+/// and the caption of the previous line would describe other messages until then.
+fn line_in_progress<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
+    let [previous, next] = stops.story.beats.get(passed.checked_sub(1)?..=passed)? else {
+        return None;
+    };
+    (run.cursor().steps > previous.steps).then(|| stops.captions[next.note][1].clone())
 }
