@@ -114,7 +114,7 @@ function site(say, warn) {
     make(
       'p',
       {},
-      'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress prints the figure as text and removes frames: upload a GIF instead, as for Medium.',
+      'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress keeps only the captions and removes frames: upload a GIF instead, as for Medium.',
     ),
     make('div', { class: 'actions' }, saveFigure, copy, ...previews),
     field,

@@ -1136,7 +1136,8 @@ export class Cluster {
   /**
    * Exports the run so far, as `paxos export` does. `tla` returns two files, the module and its configuration; other
    * formats return one. Throws an `Error` if the run is too long for the format. An `html` figure links to the run
-   * in the `playground` at that URL, if one is given.
+   * in the `playground` at that URL, if one is given. If the cluster has not started, `html` and `svg-animated` show
+   * the whole scenario.
    */
   export(format: ExportFormat | "html", options?: { playground?: string | URL }): ExportFile[];
   /**

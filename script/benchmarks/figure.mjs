@@ -31,7 +31,7 @@ const blog = createServer((request, response) => {
 await new Promise(listening => blog.listen(0, '127.0.0.1', () => listening(undefined)));
 const { port } = /** @type {import('node:net').AddressInfo} */ (blog.address());
 
-const FIRST = "document.querySelector('.paxos-figure').shadowRoot";
+const FIRST = "document.querySelector('paxos-figure').shadowRoot";
 /** @type {(window: string, cmd: string, params?: object) => Promise<any>} */
 const cdp = (window, cmd, params = {}) => ask('POST', `${window}/goog/cdp/execute`, { cmd, params });
 
@@ -55,7 +55,7 @@ try {
     const playing = await run(
       window,
       `const done = arguments[0];
-      const look = () => ${FIRST}.getAnimations()[0]?.playState === 'running' ? done(performance.now()) : requestAnimationFrame(look);
+      const look = () => ${FIRST}?.querySelector('.drawn [data-does=Pause]') ? done(performance.now()) : requestAnimationFrame(look);
       look();`,
     );
     console.log(`duel at 1.6 Mbit/s and 150 ms latency, until it plays: ${playing.toFixed(0)} ms`);

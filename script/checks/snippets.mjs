@@ -1,4 +1,4 @@
-// Gives snippets to MDX, Hugo and Jekyll's Markdown, and compares what they make of them with what HTML does.
+// Gives snippets to MDX, Hugo, Jekyll, Pandoc, Liquid and Nunjucks, and compares what they make of them with what HTML does.
 //
 // node script/checks/snippets.mjs FOLDER      an empty folder; script/test-snippets calls it
 
@@ -38,11 +38,11 @@ const CASES = [
 
 const cluster = new Cluster({
   ...JSON.parse(readFileSync('crates/scenario/src/scenario/library/hello.json', 'utf8')),
-  narration: { title: WILD.title, notes: [{ text: `${WILD.title} </script>` }] },
+  narration: { title: WILD.title, notes: [{ text: `${WILD.title} </script>` }, { text: '1. One #} two -- three @four, $5 and $6 [a](b) ^c^ ~d~ \\e `f` ...' }] },
 });
 cluster.run();
 const [{ text: figure }] = cluster.export('html', { playground: BASE });
-CASES.push({ what: 'a figure’s file', mdx: false, text: figure }, { what: 'a figure', mdx: false, text: figure.slice(figure.indexOf('<div')) });
+CASES.push({ what: 'a figure’s file', mdx: false, text: figure }, { what: 'a figure', mdx: true, text: figure.slice(figure.indexOf('<div')) });
 
 // Jekyll gives a page to Liquid before it is Markdown.
 for (const { what, text } of CASES) assert.doesNotMatch(text, /\{[{%]|\n\s*\n/, `a command or an empty line in ${what}`);
@@ -60,6 +60,8 @@ function jsx(type, { children = [], ...attributes }) {
   const said = Object.entries(attributes).map(([key, value]) => ` ${key}="${quoted(value === true ? '' : String(value))}"`).join('');
   return { html: `<${type}${said}>${/^(img|br|hr)$/.test(type) ? '' : `${inside}</${type}>`}` };
 }
+
+const engine = name => createRequire(import.meta.url)(from('NPM_PLUGINS', name));
 
 const TOOLS = {
   async MDX(texts) {
@@ -80,6 +82,9 @@ const TOOLS = {
     const program = 'require "kramdown"; require "kramdown-parser-gfm"; print Kramdown::Document.new(STDIN.read, input: "GFM", hard_wrap: false).to_html';
     return execFileSync('ruby', ['-e', program], { input: document(texts), encoding: 'utf8', env: { ...process.env, LANG: 'C.UTF-8' } });
   },
+  Pandoc: texts => execFileSync('pandoc', ['--wrap=none'], { input: document(texts), encoding: 'utf8' }),
+  Liquid: texts => TOOLS.Jekyll(texts.map(text => new (engine('liquidjs').Liquid)().parseAndRenderSync(text))),
+  Nunjucks: texts => TOOLS.Jekyll(texts.map(text => engine('nunjucks').renderString(text))),
 };
 
 /** Nothing but what is seen and done: elements with their attributes, and text without its margins. */
@@ -96,7 +101,7 @@ function tree(node) {
 const pasted = html => [...new JSDOM(html).window.document.querySelectorAll('script[src], paxos-playground, iframe, .paxos-figure')].flatMap(tree);
 
 for (const [tool, convert] of Object.entries(TOOLS)) {
-  const cases = CASES.filter(({ mdx }) => mdx || tool !== 'MDX');
+  const cases = CASES.filter(({ mdx, text }) => tool === 'MDX' ? mdx : !['Pandoc', 'Nunjucks'].includes(tool) || text.includes('<paxos-figure'));
   for (const { what, text } of cases) {
     let html;
     try {

@@ -136,7 +136,14 @@ impl Cluster {
             "html" => "html",
             _ => Format::parse(format)?.name(),
         };
-        export::files(name, &self.played(name)?, playground.as_deref())
+        // An animation of a cluster that has not started would be a still picture, so it shows the whole scenario.
+        let has_started = self.forgotten + self.events.len() > 0 || self.world.now() > Millis(0);
+        let played = if matches!(name, "html" | "svg-animated") && !has_started {
+            Played::of(self.scenario.clone())?.authored(self.authoring.clone())
+        } else {
+            self.played(name)?
+        };
+        export::files(name, &played, playground.as_deref())
     }
 
     /// Returns the run so far as a scenario in JSON that replays it.

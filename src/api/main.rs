@@ -12,6 +12,8 @@ mod export;
 #[cfg(target_arch = "wasm32")]
 mod picture;
 #[cfg(target_arch = "wasm32")]
+mod source;
+#[cfg(target_arch = "wasm32")]
 mod to_js;
 
 #[cfg(target_arch = "wasm32")]

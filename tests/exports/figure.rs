@@ -1,13 +1,15 @@
 //! Tests the self-contained HTML figure export, and how it shows a scenario file's narration: the title and notes that
 //! a user attached to a run, and the events at which it starts and ends.
 
+use std::collections::BTreeSet;
 use std::io::Write as _;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use paxos_playground::export::{Format, figure};
+use paxos_playground::export::{Assets, Figure, Format, figure};
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{COURSE, Narration, Played, Scenario};
+use serde_json::Value;
 
 use super::{export_text, play, sampled_runs};
 
@@ -34,6 +36,18 @@ fn html(played: &Played) -> String {
         .replace("</bdi>", "")
 }
 
+fn drawing(played: &Played) -> Value {
+    serde_json::from_str(Figure::of(played, None, true).unwrap().drawing()).unwrap()
+}
+
+/// Returns the text of a caption in a drawing.
+fn text_of(line: &Value) -> String {
+    let html = format!("<p>{}</p>", line["html"].as_str().unwrap());
+    let parsed = roxmltree::Document::parse(&html).unwrap();
+    let texts = parsed.descendants().filter(|node| node.is_text());
+    texts.filter_map(|node| node.text()).collect()
+}
+
 fn captions(html: &str) -> Vec<&str> {
     let items = html.split("<li ").skip(1);
     let inner = items.filter_map(|item| item.split_once('>')?.1.split_once("</li>"));
@@ -58,33 +72,87 @@ fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
     for (id, played) in sampled_runs() {
         let html = html(&played);
         assert_eq!(html.lines().count(), 2, "{id}");
-        for forbidden in [" id=\"", " src=\"", " href=\"", "url(", "{{", "{%"] {
+        // Frameworks reject scripts and styles, and template engines interpret braces.
+        for forbidden in [" id=\"", " href=\"", "url(", "{", "}", "<script", "<style"] {
             assert!(!html.contains(forbidden), "{id}: {forbidden}");
         }
-        assert_eq!(html.matches("</script>").count(), 1, "{id}");
+        assert_eq!(html.matches(" src=\"").count(), 1, "{id}");
+        assert!(html.contains(" src=\"data:"), "{id}");
         assert!(!captions(&html).is_empty(), "{id}");
     }
 }
 
-/// WordPress mistakes a `<` in a script or style for the start of a tag, and rewrites each `&` in a tag, so inline code
-/// must contain neither.
 #[test]
-fn inline_code_has_nothing_that_wordpress_rewrites() {
+fn the_controls_share_no_class_with_the_picture() {
+    let classes = |markup: &str| {
+        let values = markup
+            .split("class='")
+            .skip(1)
+            .filter_map(|rest| rest.split_once('\''));
+        BTreeSet::from_iter(values.flat_map(|(value, _)| value.split(' ').map(String::from)))
+    };
+    let mut controls = classes(&Figure::controller());
+    assert!(controls.remove("paper") && controls.contains("play"));
     for (id, played) in sampled_runs() {
-        let html = html(&played);
-        for tag in ["script", "style"] {
-            let elements = html
-                .split(&format!("<{tag}"))
-                .skip(1)
-                .map(str::to_owned)
-                .collect::<Vec<_>>();
-            assert!(!elements.is_empty(), "{id}: {tag}");
-            for element in elements {
-                let (code, _) = element.split_once(&format!("</{tag}>")).unwrap();
-                assert!(!code.contains(['<', '&']), "{id}: {code}");
-            }
-        }
+        let picture = classes(Figure::of(&played, None, false).unwrap().drawing());
+        assert_eq!(picture.intersection(&controls).next(), None, "{id}");
     }
+}
+
+#[test]
+fn the_plain_content_is_the_title_the_outcome_and_the_captions() {
+    let figure = Figure::of(&play("hello"), None, false).unwrap();
+    let html = figure.element(Assets::Inline, None).replace(" v-pre", "");
+    let parsed = roxmltree::Document::parse(&html).unwrap();
+    let element = parsed.root_element().first_child().unwrap();
+    let children = Vec::from_iter(element.children());
+    let names = Vec::from_iter(children.iter().map(|child| child.tag_name().name()));
+    assert_eq!(names, ["div", "img", "ol"]);
+    assert_eq!(element.attribute("data-drawing"), Some(figure.drawing()));
+    assert!(
+        children[1]
+            .attribute("alt")
+            .unwrap()
+            .contains("“Hello” is chosen")
+    );
+    let picture = roxmltree::Document::parse(figure.picture()).unwrap();
+    assert!(
+        picture
+            .descendants()
+            .filter_map(|node| node.text())
+            .any(|text| text.contains("“Hello” is chosen"))
+    );
+}
+
+#[test]
+fn the_caption_of_a_scripts_line_appears_when_its_messages_move() {
+    let script = "acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B";
+    let drawing = drawing(&Played::of(Scenario::parse(script).unwrap()).unwrap());
+    let [stops, remarks] = ["stops", "remarks"].map(|name| drawing[name].as_array().unwrap());
+    let time = |line: &Value, name: &str| line[name].as_u64().unwrap();
+    for (previous, stop) in [(&stops[1], &stops[2]), (&stops[2], &stops[3])] {
+        let remark = remarks
+            .iter()
+            .find(|remark| remark["html"] == stop["html"])
+            .unwrap();
+        // A message takes 700 ms from its resting position to its receiver.
+        assert!((0..700).contains(&(time(remark, "from") - time(previous, "until"))));
+    }
+}
+
+#[test]
+fn the_live_player_gets_the_same_run_and_its_times() {
+    assert_eq!(drawing(&play("duel"))["scenario"], "duel");
+    let played = narrated(r#"{"notes": [{"text": "start"}]}"#);
+    let drawing = drawing(&played);
+    let file = drawing["scenario"].as_str().unwrap();
+    assert_eq!(&Scenario::parse(file).unwrap(), played.scenario());
+    assert_eq!(Narration::parse(file).unwrap().as_ref(), played.narration());
+    let clock = drawing["clock"].as_array().unwrap();
+    assert_eq!(
+        clock.last().unwrap()[1],
+        played.events().last().unwrap().at.0
+    );
 }
 
 #[test]
@@ -102,7 +170,7 @@ fn markup_in_notes_and_titles_is_escaped() {
         r#"{{"title": "{AWKWARD}", "notes": [{{"on": {{"event": "chosen", "value": "x"}}, "text": "{AWKWARD}"}}]}}"#
     ));
     let html = html(&played);
-    assert_eq!(html.matches("</script>").count(), 1);
+    assert!(!html.contains("</script>") && !html.contains(['{', '}']));
     let caption = format!("<li>{}</li>", captions(&html)[0]);
     let parsed = roxmltree::Document::parse(&caption).unwrap();
     let text = parsed.root_element().text().unwrap();
@@ -173,10 +241,8 @@ fn an_invalid_narration_names_its_field() {
 fn automatic_commentary_surrounds_notes_unless_it_is_turned_off() {
     let notes = r#""notes": [{"on": {"event": "crashed", "process": "C"}, "text": "crash"}]"#;
     let remarks = |played: &Played| {
-        let html = html(played);
-        let spans = html.split("<span data-from=").skip(1);
-        let inner = spans.filter_map(|it| it.split_once('>')?.1.split_once("</span>"));
-        Vec::from_iter(inner.map(|(text, _)| text.to_owned()))
+        let drawing = drawing(played);
+        Vec::from_iter(drawing["remarks"].as_array().unwrap().iter().map(text_of))
     };
     let all = remarks(&narrated(&format!("{{{notes}}}")));
     assert_eq!(all[0], "The run begins.");

@@ -286,6 +286,7 @@ fn a_learner_shows_a_contradicted_value_but_not_a_repeated_one() {
         run.finish().unwrap();
         run.export("html").unwrap().text
     };
-    assert!(figure(["u", "v"]).contains(">u, v<"));
-    assert!(!figure(["u", "u"]).contains(">u, u<"));
+    // The drawing is JSON in an attribute.
+    assert!(figure(["u", "v"]).contains("&gt;u, v\\u003c"));
+    assert!(!figure(["u", "u"]).contains("&gt;u, u\\u003c"));
 }

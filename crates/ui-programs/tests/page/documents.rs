@@ -145,7 +145,7 @@ fn a_figure_keeps_notes_and_code_as_text() {
     for part in [
         ">Before.</li>",
         ">P</bdi> &lt;decides&gt;.</li>",
-        "// &lt;/script&gt; &#123;&#123; x }}</span></code>",
+        "// &lt;/script&gt; &#123;&#123; x &#125;&#125;</span></code>",
     ] {
         assert!(html.contains(part), "{part}");
     }

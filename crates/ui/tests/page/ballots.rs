@@ -4,7 +4,7 @@ use paxos_scenario::history::{Run, Session};
 use paxos_scenario::scenario::Authoring;
 use paxos_sim::simulation::Roles;
 use paxos_ui::state::{Action, LessonAction, NarrateAction, OpenAction, TimeAction, ViewAction};
-use paxos_view::export::{Film, Format, export, figure};
+use paxos_view::export::{Figure, Film, Format, export};
 
 use crate::user::User;
 
@@ -85,7 +85,10 @@ fn links_sessions_files_and_pictures_keep_the_authors_choice() {
             (is_on == (id == "hello")).then_some(is_on)
         );
         let pictures = [
-            figure(&played, None).unwrap().text,
+            Figure::of(&played, None, false)
+                .unwrap()
+                .drawing()
+                .replace("\\u003c", "<"),
             Film::of("gif", &played, usize::MAX).unwrap().animated(),
             export(Format::Svg, &played).unwrap().remove(0).text,
         ];
@@ -130,10 +133,10 @@ fn a_note_that_points_at_the_table_does_so_in_a_link_a_file_and_a_figure() {
         run.narration()
     );
     assert_eq!(
-        figure(&run.played().unwrap(), None)
+        Figure::of(&run.played().unwrap(), None, false)
             .unwrap()
-            .text
-            .matches(" data-table>")
+            .drawing()
+            .matches("\"table\":true")
             .count(),
         2
     );

@@ -8,7 +8,7 @@ use paxos_scenario::history::{Run, Session};
 use paxos_scenario::scenario::{Subject, limits};
 use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, LessonAction, NarrateAction, OpenAction, TeachAction, TimeAction};
-use paxos_view::export::{Format, export, figure};
+use paxos_view::export::{Figure, Format, export, figure};
 
 use crate::user::User;
 
@@ -300,6 +300,19 @@ fn in_the_editor_a_pointer_applies_only_at_its_own_moment() {
     assert_eq!(user.page.subject_of_caption(&user.run()), []);
 }
 
+/// Returns the time and the HTML of each caption between the stops of the run's figure.
+fn remarks(user: &User) -> Vec<(u64, String)> {
+    let figure = Figure::of(&user.run().played().unwrap(), None, false).unwrap();
+    let drawing: serde_json::Value = serde_json::from_str(figure.drawing()).unwrap();
+    let remarks = drawing["remarks"].as_array().unwrap().iter();
+    Vec::from_iter(remarks.map(|remark| {
+        (
+            remark["from"].as_u64().unwrap(),
+            remark["html"].as_str().unwrap().to_owned(),
+        )
+    }))
+}
+
 #[test]
 fn a_figure_with_a_late_note_narrates_the_run_from_its_start() {
     let mut user = User::open("scenario=duel");
@@ -307,9 +320,17 @@ fn a_figure_with_a_late_note_narrates_the_run_from_its_start() {
     user.crash("C");
     seek(&mut user, 1_500);
     add(&mut user, "Late.");
-    let file = figure(&user.run().played().unwrap(), None).unwrap();
-    assert_eq!(file.note, None);
-    assert!(file.text.contains("<span data-from=\"0\">") && file.text.contains("C</bdi> crashes"));
+    assert_eq!(
+        figure(&user.run().played().unwrap(), None).unwrap().note,
+        None
+    );
+    let remarks = remarks(&user);
+    assert_eq!(remarks[0].0, 0);
+    assert!(
+        remarks
+            .iter()
+            .any(|(_, html)| html.contains("C</bdi> crashes"))
+    );
 }
 
 #[test]
@@ -364,15 +385,10 @@ fn a_figure_leaves_time_to_read_long_commentary() {
     let mut user = own_run();
     seek(&mut user, 20);
     add(&mut user, "C is down.");
-    let html = figure(&user.run().played().unwrap(), None).unwrap().text;
-    let remarks = html
-        .split("<span data-from=\"")
-        .skip(1)
-        .filter_map(|it| it.split_once("\">"));
-    let remarks = Vec::from_iter(remarks.map(|(from, text)| (from.parse::<u32>().unwrap(), text)));
+    let remarks = remarks(&user);
     let long = remarks
         .iter()
-        .position(|(_, text)| text.starts_with("<bdi translate=\"no\">P</bdi> has promises"))
+        .position(|(_, text)| text.starts_with("<bdi translate='no'>P</bdi> has promises"))
         .unwrap();
     assert!(remarks[long + 1].0 - remarks[long].0 > 3_000);
 }

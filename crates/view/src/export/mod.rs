@@ -29,7 +29,7 @@ use crate::scenario::{Authoring, Played, Scenario, limits};
 
 pub use figure::figure;
 #[doc(hidden)]
-pub use figure::figure_of_program;
+pub use figure::{Assets, Figure, figure_of_program};
 pub use film::Film;
 #[doc(hidden)]
 pub use film::is_animation_decided;

@@ -9,11 +9,11 @@ use crate::animation_export::{CAPTURE_DOWNLOADS, choose_destination, wait_for_no
 use crate::saved_sessions::wait_until_saved;
 
 /// The start of a script, which binds `root` to the exported figure's shadow root.
-const FIGURE: &str = "const root = document.querySelector('.paxos-figure')?.shadowRoot;";
+const FIGURE: &str = "const root = document.querySelector('paxos-figure')?.shadowRoot;";
 
 async fn caption(page: &Page) -> Option<String> {
     page.eval(&format!(
-        "{FIGURE} return root?.querySelector('.captions p:not([aria-hidden])')?.textContent ?? null"
+        "{FIGURE} return root?.querySelector('.drawn .narration')?.textContent ?? null"
     ))
     .await
 }
@@ -21,7 +21,7 @@ async fn caption(page: &Page) -> Option<String> {
 /// Clicks the figure's button with this zero-based index.
 async fn press_in_figure(page: &Page, index: usize) {
     page.eval::<()>(&format!(
-        "{FIGURE} root.querySelectorAll('button')[{index}].click(); return null"
+        "{FIGURE} root.querySelectorAll('.bar button')[{index}].click(); return null"
     ))
     .await;
 }
@@ -87,6 +87,10 @@ fn keys_handled_by_a_figure_do_not_reach_the_host_page() {
         let book = "<script>window.keys = []; document.onkeydown = document.onkeyup = ({ key }) => { keys.push(key) }</script>";
         let blog = Blog::serve(format!("{figure}{book}"), None).await;
         page.visit(&blog.url()).await;
+        page.wait_until("the figure is drawn", async |page| {
+            caption(page).await.is_some()
+        })
+        .await;
         let focus =
             "root.querySelector('.play').click(); root.querySelector('input').focus(); return null";
         page.eval::<()>(&format!("{FIGURE} {focus}")).await;
@@ -116,9 +120,12 @@ fn preview_shows_the_figure_with_its_animations_paused() {
             caption(page).await.as_deref() == Some("P asks </script>Mine")
         })
         .await;
-        let states = "return [...new Set(root.getAnimations().map(it => it.playState))]";
-        let states: Vec<String> = page.eval(&format!("{FIGURE} {states}")).await;
-        assert_eq!(states, ["paused"]);
+        let label: String = page
+            .eval(&format!(
+                "{FIGURE} return root.querySelector('.play').textContent"
+            ))
+            .await;
+        assert_eq!(label, "Play");
         page.click_button("Download figure").await;
         wait_for_notice(&page, ".html: ").await;
     });

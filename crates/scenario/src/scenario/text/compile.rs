@@ -19,6 +19,14 @@ pub struct LineError {
     why: String,
 }
 
+impl LineError {
+    /// Returns the explanation without the line.
+    #[doc(hidden)]
+    pub fn why(&self) -> &str {
+        &self.why
+    }
+}
+
 impl fmt::Display for LineError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Line {}: {}", self.line, self.why)

@@ -3,7 +3,7 @@
 //!
 //! A [`Film`] is exported either as one SVG that animates itself with CSS, or as a still SVG for each instant, from
 //! which a browser encodes a GIF or a video. The module `script` selects the events and captions, `recorder` assigns
-//! their times, and `stage` draws them. The result is a list of [`Piece`](piece::Piece)s: fragments of SVG with the
+//! their times, and `stage` draws them. The result is a list of [`Piece`]s: fragments of SVG with the
 //! times at which they are shown.
 //!
 //! Times are milliseconds of the animation, not of the run, and lengths are pixels.
@@ -35,11 +35,12 @@ use super::format::ExportError;
 use super::markup::escape;
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
+use keyframes::animate;
 use piece::Timeline;
 use stage::Part;
 
 pub(super) use footer::broken_rules;
-pub(super) use keyframes::animate;
+pub(super) use piece::{FOREVER, Piece};
 pub(super) use recorder::Recording;
 pub(super) use script::Script;
 pub(super) use stage::Size;
@@ -194,7 +195,7 @@ impl Film {
 }
 
 /// Returns the markup of the pieces that are visible at this time.
-fn frame(recording: &Recording, at: u32) -> String {
+pub(super) fn frame(recording: &Recording, at: u32) -> String {
     let mut body = String::new();
     for piece in &recording.pieces {
         let opacity = piece.opacity(at);

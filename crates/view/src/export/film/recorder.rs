@@ -10,7 +10,7 @@
 use crate::base::ProcessId;
 use crate::history::{Caption, Run};
 use crate::scenario::Beat;
-use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId, Setup};
+use crate::simulation::{Cluster, Event, Fact, LossReason, MessageId, Millis, Setup};
 use crate::view::area::Area;
 use crate::view::description::Described;
 use crate::view::flights::Flight;
@@ -126,6 +126,8 @@ pub struct Recording {
     pub cues: Vec<Cue>,
     /// The captions that are shown before and between the cues while messages move, each with its start time.
     pub remarks: Vec<(u32, Caption)>,
+    /// The times of the animation at which the run's own time changes, each with that time.
+    pub clock: Vec<(u32, Millis)>,
     /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
     /// The length of the animation.
@@ -176,6 +178,10 @@ impl<'a, P: Described> Recorder<'a, P> {
     #[inline(never)]
     pub fn record_step(&mut self, run: &Run<P>, events: &[Event<P>], stops: &[Beat]) {
         self.now = self.time_of(events);
+        let (clock, time) = (&mut self.recording.clock, run.cursor().time);
+        if clock.last().is_none_or(|(_, known)| *known != time) {
+            clock.push((self.now, time));
+        }
         self.end_flights(run.cluster(), events, self.now);
         let is_new = events
             .iter()

@@ -72,7 +72,7 @@ fn seeded(acceptors: usize, seed: usize) -> Scenario {
 /// Records the animated SVG and both layouts of the figure.
 fn recordings(scenario: Scenario) -> [Recording; 3] {
     let script = Script::of("html", &Played::of(scenario).unwrap(), usize::MAX).unwrap();
-    [SIZE, LAYOUTS[0].1, LAYOUTS[1].1]
+    [SIZE, LAYOUTS[0], LAYOUTS[1]]
         .map(|size| script.record(size, [String::new(), DEFAULT_OPENING.into()], 0))
 }
 

@@ -1,0 +1,233 @@
+// @ts-check
+// Defines <paxos-figure>. It changes only its shadow root, so a framework finds the markup that it rendered.
+
+import { Player } from './player.js';
+import { drawStage } from './stage.js';
+import { fillPage, followListing, roomOnSlide, themeOf } from './surroundings.js';
+
+/** The text of figure.css, which `Figure::controller` inserts. */
+const STYLE = '%STYLE%';
+
+const icon = (/** @type {string} */ path) => `<svg viewBox='0 0 20 20'><path d='${path}'/></svg>`;
+const MARKUP = `<div class='box'><section>
+  <header><div><slot name='title'></slot></div><button class='turn' hidden>Table</button><p class='legend'></p></header>
+  <div class='stage'><slot></slot><svg aria-hidden='true' translate='no' preserveAspectRatio='xMidYMin'></svg></div>
+  <p class='narration' dir='auto'></p>
+  <div class='bar' role='group' aria-label='Playback'>
+    <button class='back' aria-label='Back'>${icon('M15 4L7 10l8 6zM4 4v12')}</button>
+    <button class='play'>Play</button>
+    <button class='next' aria-label='Next'>${icon('M5 4l8 6-8 6zM16 4v12')}</button>
+    <span class='rail'><span class='ticks'></span><input type='range' value='0' aria-label='Position'></span>
+    <span class='count'></span>
+    <button class='try' hidden>Try it</button><slot name='link'></slot>
+  </div></section>
+  <div class='live'><p class='hint'>Select a process to crash it.<button class='leave'>Back to the figure</button></p></div>
+  <i class='probe'></i></div>`;
+/** The widest figure that has the layout for phones, as in figure.css. */
+const PHONE = 556;
+
+/** @type {Map<string, CSSStyleSheet>} */
+const sheets = new Map();
+
+/**
+ * Shares style sheets among figures. Unlike `<style>`, they also work under a content security policy.
+ * @param {ShadowRoot} root
+ * @param {string[]} texts
+ */
+function setStyles(root, texts) {
+  if (!root.adoptedStyleSheets) {
+    (root.querySelector('style') ?? root.appendChild(document.createElement('style'))).textContent = texts.join('');
+    return;
+  }
+  root.adoptedStyleSheets = texts.map(text => {
+    const sheet = sheets.get(text) ?? new CSSStyleSheet();
+    if (!sheets.has(text)) sheet.replaceSync(text);
+    sheets.set(text, sheet);
+    return sheet;
+  });
+}
+
+class PaxosFigure extends HTMLElement {
+  static observedAttributes = ['data-size', 'data-drawing', 'data-file', 'live'];
+
+  #root = this.attachShadow({ mode: 'open' });
+  /** @type {(selector: string) => any} */
+  #find = selector => this.#root.querySelector(selector);
+  #player;
+  /** @type {import('./stage.js').Layout | undefined} */
+  #layout;
+  /** @type {AbortController | undefined} Set while the figure is near the viewport. */
+  #near;
+  /** @type {(IntersectionObserver | ResizeObserver)[]} */
+  #observers = [];
+  #resume = () => this.#player.resume();
+
+  constructor() {
+    super();
+    this.#root.innerHTML = MARKUP;
+    this.#player = new Player(this.#find, caption => followListing(this.parentElement, caption));
+    // The probe inherits the page's color, so it sees every theme switch. The background may change more slowly.
+    this.#find('.probe').addEventListener('transitionend', () => {
+      this.#matchTheme();
+      setTimeout(() => this.#matchTheme(), 600);
+    });
+    this.#find('.try').onclick = () => this.#goLive();
+    this.#find('.leave').onclick = () => {
+      this.#endLive();
+      this.#find('.try').focus();
+    };
+  }
+
+  connectedCallback() {
+    // A move to another document drops adopted style sheets.
+    setStyles(this.#root, [STYLE]);
+    const near = new IntersectionObserver(entries => (entries.pop()?.isIntersecting ? this.#load() : this.#unload()), {
+      rootMargin: '50% 0px',
+    });
+    const seen = new IntersectionObserver(entries => this.#player.resume(entries.pop()?.intersectionRatio), {
+      threshold: [0, 0.01, 0.5],
+    });
+    // A change of size within the callback would be reported as an error.
+    const resized = new ResizeObserver(() => requestAnimationFrame(() => this.#draw()));
+    this.#observers = [near, seen, resized];
+    for (const observer of this.#observers) observer.observe(this);
+    document.addEventListener('visibilitychange', this.#resume);
+    const fill = () => this.#find('.box').classList.toggle('alone', fillPage(this.parentElement ?? this));
+    if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill, { once: true });
+    else fill();
+  }
+
+  disconnectedCallback() {
+    for (const observer of this.#observers) observer.disconnect();
+    document.removeEventListener('visibilitychange', this.#resume);
+    this.#endLive();
+    this.#unload();
+  }
+
+  /** A framework may reuse the element for the figure of another page. */
+  attributeChangedCallback(/** @type {string} */ name, /** @type {unknown} */ before, /** @type {unknown} */ after) {
+    if (before === after) return;
+    const { style } = this.#find('section');
+    const sizes = this.dataset.size?.split(' ') ?? [];
+    ['w', 'h', 'lines', 'phone-w', 'phone-h', 'phone-lines'].forEach((key, at) =>
+      style.setProperty(`--${key}`, sizes[at]),
+    );
+    this.#find('.try').hidden = !this.hasAttribute('live');
+    if (name === 'live') return;
+    const wasNear = this.#near;
+    this.#endLive();
+    this.#unload();
+    this.#player.reset();
+    if (wasNear) this.#load();
+  }
+
+  /** The figure's files are beside its script, whose URL a site may have rewritten. */
+  #url(/** @type {string} */ path) {
+    return new URL(path, this.parentElement?.querySelector('script')?.src || document.baseURI).href;
+  }
+
+  async #load() {
+    if (this.#near) return;
+    const { signal } = (this.#near = new AbortController());
+    const { drawing: inline = '', file } = this.dataset;
+    /** @type {import('./player.js').Drawing | undefined} */
+    const drawing = await (file ? fetch(this.#url(file)) : Promise.resolve(new Response(inline)))
+      .then(response => response.json())
+      .catch(error => console.warn('A Paxos figure stays a picture, because its drawing did not load.', error));
+    if (signal.aborted) return;
+    this.#find('.box').classList.toggle('plain', !drawing);
+    if (!drawing) return;
+    this.#find('section').setAttribute(
+      'aria-label',
+      this.querySelector('[slot=title]')?.textContent || 'A run of Paxos',
+    );
+    this.#find('.legend').innerHTML = drawing.legend;
+    this.#find('.turn').hidden = !drawing.layouts[0].table;
+    this.#player.load(drawing);
+    this.#matchTheme();
+    this.#draw();
+  }
+
+  #unload() {
+    this.#near?.abort();
+    this.#near = this.#layout = undefined;
+    this.#player.paint = () => {};
+    this.#player.load();
+    this.#find('.stage svg').replaceChildren();
+    this.#find('section').classList.remove('drawn');
+  }
+
+  #draw() {
+    const [section, svg, { clientWidth }] = ['section', '.stage svg', '.box'].map(this.#find);
+    const index = clientWidth > PHONE ? 0 : 1;
+    const layout = this.#player.drawing?.layouts[index];
+    if (!layout || !clientWidth) return;
+    const room = roomOnSlide(this);
+    if (room) section.style.setProperty('--room', `${room}px`);
+    if (layout === this.#layout) return;
+    this.#layout = layout;
+    const [width, height] = String(this.dataset.size)
+      .split(' ')
+      .slice(3 * index);
+    svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
+    this.#player.paint = drawStage(svg, layout);
+    section.classList.add('drawn');
+    this.#player.resume();
+  }
+
+  #matchTheme() {
+    const { drawing } = this.#player;
+    if (!drawing) return;
+    const [{ isDark, paper }, box] = [themeOf(this), this.#find('.box')];
+    box.classList.toggle('dark', isDark);
+    box.style.setProperty('--paper', paper);
+    setStyles(this.#root, [drawing.light, isDark ? drawing.dark : '', STYLE]);
+  }
+
+  /** Loads the live player out of sight, and swaps it in once it is at the figure's moment. */
+  async #goLive() {
+    const [button, place, { drawing }] = [this.#find('.try'), this.#find('.live'), this.#player];
+    if (!drawing || this.#find('paxos-playground')) return;
+    const link = this.querySelector('[slot=link] a')?.getAttribute('href') ?? '';
+    const base = new URL('./', this.#url(this.getAttribute('live') || link)).href;
+    /** @type {any} */
+    const live = document.createElement('paxos-playground');
+    live.setAttribute('base', base);
+    const { scenario = '' } = drawing;
+    if (!scenario.startsWith('{')) live.setAttribute('scenario', scenario);
+    else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));
+    this.#player.pause();
+    const time = this.#player.runTime;
+    button.textContent = 'Loading…';
+    place.prepend(live);
+    try {
+      if (!scenario) throw new Error('The figure was exported without a playground.');
+      await defineLivePlayer(base);
+      await live.seek(time);
+      if (!live.isConnected) return;
+      this.#find('.box').classList.add('swapped');
+      this.#find('.leave').focus({ preventScroll: true });
+    } catch (error) {
+      live.remove();
+      this.#find('.narration').textContent = `The live player did not load. ${/** @type {Error} */ (error).message}`;
+    }
+    button.textContent = 'Try it';
+  }
+
+  #endLive() {
+    this.#find('paxos-playground')?.remove();
+    this.#find('.box').classList.remove('swapped');
+  }
+}
+
+/** @param {string} base */
+function defineLivePlayer(base) {
+  if (customElements.get('paxos-playground')) return;
+  const src = `${base}embed.js`;
+  return new Promise((onload, fail) => {
+    const onerror = () => fail(new Error(`There is no answer from ${src}.`));
+    document.head.append(Object.assign(document.createElement('script'), { src, onload, onerror }));
+  });
+}
+
+customElements.define('paxos-figure', PaxosFigure);

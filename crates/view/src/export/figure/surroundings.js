@@ -1,0 +1,68 @@
+// @ts-check
+// Reads what a figure needs to know about the page around it.
+
+/**
+ * Returns the red, green, blue and alpha of a CSS color in any notation.
+ * @param {string} color
+ */
+function channels(color) {
+  const canvas = Object.assign(document.createElement('canvas'), { width: 1, height: 1 });
+  const probe = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', { willReadFrequently: true }));
+  probe.fillStyle = color;
+  probe.fillRect(0, 0, 1, 1);
+  return probe.getImageData(0, 0, 1, 1).data;
+}
+
+/**
+ * A page with light text is dark, whatever the system prefers. `paper` is the color behind the element.
+ * @param {Element} element
+ */
+export function themeOf(element) {
+  const [red, green, blue] = channels(getComputedStyle(element).color);
+  const isDark = red * 0.3 + green * 0.6 + blue * 0.1 > 135;
+  /** @type {any} */
+  let around = element;
+  for (; around; around = around.assignedSlot ?? around.parentElement ?? around.getRootNode().host) {
+    const paper = getComputedStyle(around).backgroundColor;
+    if (channels(paper)[3] > 250) return { isDark, paper };
+  }
+  return { isDark, paper: 'Canvas' };
+}
+
+/**
+ * Returns the height that an element has on its reveal.js slide, in pixels before the deck is scaled, or 0.
+ * @param {HTMLElement} element
+ */
+export function roomOnSlide(element) {
+  const [deck, slide] = [element.closest('.reveal .slides'), element.closest('section')];
+  if (!deck || !slide) return 0;
+  const [own, around] = [element, slide].map(it => it.getBoundingClientRect());
+  return deck.clientHeight - ((own.top - around.top) * element.offsetWidth) / own.width - 24;
+}
+
+/**
+ * Lets a figure that is the whole page fill its window or frame, and returns whether it is.
+ * @param {Element} wrapper
+ */
+export function fillPage(wrapper) {
+  const { body, documentElement } = document;
+  if (wrapper.parentNode !== body || body.children.length > 1 || document.styleSheets.length) return false;
+  body.style.margin = '0';
+  documentElement.style.colorScheme = 'light dark';
+  return true;
+}
+
+/**
+ * Scrolls a program's listing, if the figure has one, to the line that a caption names. It starts at the first edit.
+ * @param {Element | null} wrapper
+ * @param {string} caption
+ */
+export function followListing(wrapper, caption) {
+  const listing = wrapper?.nextElementSibling?.querySelector('.paxos-code:scope > pre');
+  if (!listing) return;
+  const rows = [...listing.querySelectorAll('span')];
+  const named = rows[Number(/\b[Ll]ine (\d+)/.exec(caption)?.[1]) - 1];
+  for (const row of rows) row.style.background = row === named ? '#58f4' : '';
+  const target = named ?? (listing.scrollTop ? null : listing.querySelector('mark'));
+  if (target) listing.scrollTop += target.getBoundingClientRect().top - listing.getBoundingClientRect().top - 48;
+}
