@@ -43,7 +43,7 @@ export function address({ id, link }, base, parameters = []) {
 /** The element, and what is shown where it cannot be. */
 function element(what, chosen, base) {
   const { id, json, title } = what;
-  const picture = what.picture ?? new URL(id ? `./scenario/${encodeURIComponent(id)}.png` : './preview.svg', base).href;
+  const picture = what.picture ?? new URL(id ? `./scenario/${encodeURIComponent(id)}-still.svg` : './preview.svg', base).href;
   const image = `${tag('img', [['src', picture], ['alt', what.description ? `${title}${/[.?!]$/.test(title) ? '' : '.'} ${what.description}` : `${title}: open it in the ${TITLE}`], ['width', '600'], ['loading', 'lazy']])} />`;
   // No address shows what stands inside.
   const inside = json ? [

@@ -21,6 +21,9 @@ const BUDGETS = [
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],
 ];
 
+/** The most bytes in the packed npm package. */
+const PACKAGE = 10_000_000;
+
 const [folder, ...visited] = process.argv.slice(2);
 const weighed = visited.length ? [[BUDGETS[0][0], BUDGETS[0][1], visited]]
   : BUDGETS.map(([what, most, files]) => [what, most, readdirSync(folder).filter(name => files.test(name))]);
@@ -29,4 +32,9 @@ for (const [what, most, names] of weighed) {
   const right = names.length > 0 && bytes <= most;
   console.log(`${right ? 'ok   ' : 'over '} ${what}: ${bytes} of ${most} bytes`);
   if (!right) process.exitCode = 1;
+}
+if (!visited.length) {
+  const [{ size }] = JSON.parse(execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], { cwd: folder, encoding: 'utf8' }));
+  console.log(`${size <= PACKAGE ? 'ok   ' : 'over '} the npm package: ${size} of ${PACKAGE} bytes`);
+  if (size > PACKAGE) process.exitCode = 1;
 }

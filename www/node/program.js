@@ -3,12 +3,9 @@
 
 import { embedded } from '../loader.js';
 
-/** @param {{ default: string }} module */
-const decode = module => Buffer.from(module.default, 'base64');
-
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.program = () => import('./paxos_program_bg.js').then(decode);
+embedded.program = () => import('./paxos_program_bg.cjs').then(module => module.default);
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.engine = () => import('./quickjs.js').then(decode);
+embedded.engine = () => import('./quickjs.cjs').then(module => module.default);
 
 export * from '../program.js';

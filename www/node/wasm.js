@@ -4,10 +4,7 @@
 
 import { embedded } from '../loader.js';
 
-/** @param {{ default: string }} module */
-const decode = module => Buffer.from(module.default, 'base64');
-
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.core = () => import('./paxos_core_bg.js').then(decode);
+embedded.core = () => import('./paxos_core_bg.cjs').then(module => module.default);
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-embedded.checker = () => import('./paxos_check_bg.js').then(decode);
+embedded.checker = () => import('./paxos_check_bg.cjs').then(module => module.default);

@@ -1,0 +1,123 @@
+// The function behind the Markdown plugins, and the plugins on small syntax trees. script/test-generators builds sites.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'node:test';
+
+import { Cluster } from 'paxos-playground';
+import hexoPlugin from 'paxos-playground/hexo';
+import markdownIt from 'paxos-playground/markdown-it';
+import remark from 'paxos-playground/remark';
+import { renderFigure } from 'paxos-playground/render';
+
+const SCRIPT = 'acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B';
+const CHOSEN = /alt="[^"]*“x” is chosen/;
+const code = (lang, value, line = 1) => ({ type: 'code', lang, value, position: { start: { line } } });
+
+test('every plugin loads with require', () => {
+  const names = ['remark', 'markdown-it', 'astro', 'eleventy', 'hexo'];
+  const program = `console.log(${JSON.stringify(names)}.map(name => typeof require('paxos-playground/' + name)).join())`;
+  assert.equal(
+    execFileSync(process.execPath, ['-e', program], { encoding: 'utf8' }).trim(),
+    names.map(() => 'function').join(),
+  );
+});
+
+test('a fence gives the figure that an export gives, also of a cluster that has not run', () => {
+  const cluster = new Cluster(SCRIPT);
+  const [{ text: before }] = cluster.export('html');
+  cluster.run();
+  assert.equal(before, cluster.export('html')[0].text);
+  assert.equal(renderFigure(SCRIPT).html, before.split('\n')[1]);
+  assert.match(before, CHOSEN);
+});
+
+test('a fence may name a built-in scenario or hold its JSON', () => {
+  const json = readFileSync(`${process.env.PAXOS_REPOSITORY}/crates/scenario/src/scenario/library/hello.json`, 'utf8');
+  assert.equal(renderFigure(' hello\n').html, renderFigure(json).html);
+  assert.throws(() => renderFigure('helo'), /no built-in scenario "helo"; did you mean hello/);
+  assert.throws(() => renderFigure('function propose(value) {}'), /cannot hold a program/);
+  assert.throws(() => renderFigure(''), /acceptor/);
+});
+
+test('an error names the line in the file, whether or not the parser counted its front matter', () => {
+  const sources = [
+    [`${SCRIPT}\nexpect chosen y`, 12, /expected “?y”? to be chosen/],
+    ['acceptors A B C\n\nP accept -> A', 10, /P/],
+    ['{\n"version": 1,\n"sede": 1}', 10, /sede/],
+  ];
+  for (const [source, line, why] of sources) {
+    const quoted = `\`\`\`paxos\n${source}\n\`\`\``.replace(/^/gm, '> ');
+    writeFileSync('post.md', `---\ntitle: A\n---\n\nText.\n\n${quoted}\n`.replaceAll('\n', '\r\n'));
+    for (const reported of [4, 7]) {
+      const render = () => renderFigure(source, { file: 'post.md', line: reported });
+      assert.throws(render, { file: 'post.md', line, message: new RegExp(`^post.md:${line}: .*${why.source}`) });
+    }
+  }
+});
+
+test('wrong options are named', () => {
+  assert.throws(() => renderFigure(SCRIPT, { liv: true }), /no option "liv"/);
+  assert.throws(() => renderFigure(SCRIPT, { live: 'yes' }), /"live" .* must be a boolean/);
+  assert.throws(() => renderFigure(SCRIPT, { live: true }), /"outDir" or "playground"/);
+  assert.throws(() => renderFigure(SCRIPT, { playground: 'example.org' }), /must start with https/);
+});
+
+test('with a folder, a figure links to small files there, and only a live one brings the playground', () => {
+  const outDir = mkdtempSync('site-');
+  const { html, files } = renderFigure(SCRIPT, { outDir, base: '/blog' });
+  assert.ok(html.length < 2000, html);
+  for (const [path, text] of Object.entries(files)) assert.equal(readFileSync(join(outDir, path), 'utf8'), text);
+  const urls = [...html.matchAll(/ src="\/blog\/([^"]+)"/g)].map(([, path]) => path in files);
+  assert.deepEqual(urls, [true, true]);
+  assert.ok(!existsSync(join(outDir, 'paxos-playground/embed.js')));
+  assert.match(renderFigure(SCRIPT, { outDir, live: true }).html, / live="\.\/"/);
+  assert.ok(existsSync(join(outDir, 'paxos-playground/embed.js')));
+  const hosted = renderFigure(SCRIPT, { live: true, playground: 'https://example.org/paxos' });
+  assert.match(hosted.html, / live="https:\/\/example.org\/paxos\/"/);
+});
+
+test('remark replaces only paxos fences, and includes the controller until a figure is sure to be shown', () => {
+  const tab = { type: 'blockquote', children: [code('paxos', SCRIPT)] };
+  const tree = { type: 'root', children: [tab, code('paxos', SCRIPT), code('paxos', SCRIPT), code('paxos-log', 'x')] };
+  remark()(tree, { data: {} });
+  const nodes = [tab.children[0], ...tree.children.slice(1)];
+  assert.deepEqual(
+    nodes.map(({ type }) => type),
+    ['html', 'html', 'html', 'code'],
+  );
+  assert.deepEqual(
+    nodes.map(({ value }) => value.includes('data-script')),
+    [true, true, false, false],
+  );
+});
+
+test('markdown-it renders a figure in place of a fence', () => {
+  const rules = [];
+  const md = { core: { ruler: { push: (_, rule) => rules.push(rule) } }, renderer: { rules: {} } };
+  markdownIt(md, { base: '/' });
+  const fence = info => ({ type: 'fence', info, content: SCRIPT, map: [0, 6], level: 0 });
+  const tokens = [fence('js'), fence('paxos title="a live run"'), fence('paxos live')];
+  rules[0]({ tokens });
+  assert.equal(tokens[0].type, 'fence');
+  const [still, live] = [1, 2].map(at => md.renderer.rules[tokens[at].type](tokens, at));
+  assert.match(still, CHOSEN);
+  assert.deepEqual(
+    [still, live].map(html => html.includes(' live=')),
+    [false, true],
+  );
+});
+
+test('Hexo leaves an example inside a longer fence alone, and serves the files of the others', () => {
+  const hooks = {};
+  const register = (name, hook) => (hooks[name] = hook);
+  hexoPlugin({ config: { root: '/' }, extend: { filter: { register }, generator: { register } } });
+  const example = '````md\n```paxos\nwrong\n```\n````';
+  const post = { source: 'a.md', content: `${example}\n\n- Item\n\n  ~~~paxos\n${SCRIPT}\n  ~~~\n` };
+  hooks.before_post_render(post);
+  assert.ok(post.content.startsWith(`${example}\n\n- Item\n\n  <hexoPostRenderCodeBlock><div`));
+  const routes = hooks['paxos-playground']({ posts: { toArray: () => [post] }, pages: { toArray: () => [] } });
+  assert.deepEqual(routes.map(({ path }) => path.split('.').pop()).sort(), ['js', 'json', 'svg']);
+});

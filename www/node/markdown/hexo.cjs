@@ -1,0 +1,48 @@
+// @ts-check
+// `paxos-playground/hexo`: replaces `paxos` fences before Hexo's highlighter does, whichever renderer the site uses.
+
+const { createReadStream } = require('node:fs');
+const { join } = require('node:path');
+
+const { SITE, siteFiles } = require('../site.cjs');
+const { documentRenderer, isFigure } = require('./fences.cjs');
+const { FOLDER } = require('./publish.cjs');
+
+/** Any fence, also in a list or a quotation, so that an example inside a longer fence stays as it is. */
+const FENCE = /^([ \t>]*(?:(?:[-*+]|\d+\.)[ \t]+)?)((`|~)\3{2,})(?!\3)([^`\r\n]*)\r?\n([^]*?)^[ \t>]*\2\3*[ \t]*$/gm;
+/** Hexo's highlighter has the priority 10. */
+const PRIORITY = 5;
+
+/**
+ * @param {any} hexo
+ * @param {import('./render.d.cts').Options} [options]
+ */
+module.exports = function paxos(hexo, options = {}) {
+  const replaceFences = (/** @type {any} */ post) => {
+    if (!/\.(md|markdown|mkd|mkdn|mdwn|mdtxt|mdtext)$/.test(post.source)) return;
+    const render = documentRenderer({ base: hexo.config.root, ...options, file: post.full_source });
+    // Hexo stores these with the post, and does not render an unchanged post again.
+    const stored = { files: {}, needsPlayground: false };
+    post.content = post.content.replace(FENCE, (/** @type {any[]} */ ...found) => {
+      const [whole, prefix, , , info, body, offset, content] = found;
+      if (!isFigure(info)) return whole;
+      const source = prefix.includes('>') ? body.replace(/^[ \t>]*/gm, '') : body;
+      const line = content.slice(0, offset).split('\n').length;
+      const { html, files, needsPlayground } = render({ info, source, line, isNested: false });
+      Object.assign(stored.files, files);
+      stored.needsPlayground ||= needsPlayground;
+      return `${prefix}<hexoPostRenderCodeBlock>${html}</hexoPostRenderCodeBlock>`;
+    });
+    post.paxos_playground = stored;
+  };
+  hexo.extend.filter.register('before_post_render', replaceFences, PRIORITY);
+
+  hexo.extend.generator.register('paxos-playground', (/** @type {any} */ { posts, pages }) => {
+    const all = [...posts.toArray(), ...pages.toArray()].flatMap(post => post.paxos_playground ?? []);
+    const routes = Object.assign({}, ...all.map(({ files }) => files));
+    for (const file of all.some(it => it.needsPlayground) ? siteFiles() : []) {
+      routes[`${FOLDER}/${file}`] = () => createReadStream(join(SITE, file));
+    }
+    return Object.entries(routes).map(([path, data]) => ({ path, data }));
+  });
+};

@@ -1,0 +1,76 @@
+// @ts-check
+// `paxos-playground/remark`: turns each `paxos` fence into a figure, in Markdown and in MDX.
+
+const { existsSync } = require('node:fs');
+const { join } = require('node:path');
+
+const { documentRenderer, isDevelopment, isFigure } = require('./fences.cjs');
+const { BASE, call, figureElement, literal, member } = require('./mdx.cjs');
+
+/**
+ * @typedef {object} Host what a generator needs if the author gives no `outDir` or `base`
+ * @property {import('./render.d.cts').RenderOptions} options
+ * @property {object} [base] the expression for the site's base URL, which stands for `BASE`
+ * @property {(source: string, figure: any) => object[]} [emit] the expressions that publish a figure's files
+ */
+
+/** The site's bundler emits the files, so they follow its cache, and the source tree stays clean. */
+function docusaurus() {
+  const emit = (/** @type {object} */ request) => {
+    const query = Buffer.from(JSON.stringify(request)).toString('base64url');
+    return call('require', `!!${join(__dirname, 'emit-loader.cjs')}!${join(__dirname, 'render.cjs')}?${query}`);
+  };
+  return /** @type {Host} */ ({
+    options: { base: `${BASE}/` },
+    base: call(member(call('require', '@generated/docusaurus.config'), 'default', 'baseUrl', 'slice'), 0, -1),
+    emit: (source, { options: { base, live, playground }, needsPlayground }) => [
+      emit({ source, options: { base, live, playground } }),
+      ...(needsPlayground ? [emit({})] : []),
+    ],
+  });
+}
+
+/** Next.js caches a compiled page without the files that were written for it, so its figures are self-contained. */
+const next = () =>
+  /** @type {Host} */ ({
+    options: { base: `${BASE}/`, outDir: 'public', inline: true },
+    base: {
+      type: 'LogicalExpression',
+      operator: '||',
+      left: member('process', 'env', '__NEXT_ROUTER_BASEPATH'),
+      right: literal(''),
+    },
+  });
+
+/** @returns {Host} */
+function hostOf(/** @type {any} */ file) {
+  if (file.data.compilerName) return docusaurus();
+  return ['js', 'mjs', 'ts', 'mts'].some(it => existsSync(`next.config.${it}`)) ? next() : { options: {} };
+}
+
+/**
+ * @this {any}
+ * @param {import('./render.d.cts').Options} [options]
+ */
+module.exports = function paxos(options = {}) {
+  /** @type {[Function, any][]} */
+  const plugins = this?.attachers ?? [];
+  const isMdx = plugins.some(([{ name }]) => name.startsWith('recma'));
+  const dropsHtml = plugins.some(([{ name }, own]) => name === 'remarkRehype' && !own?.allowDangerousHtml);
+  return (/** @type {any} */ tree, /** @type {any} */ file) => {
+    const isJsx = isMdx && !file.data.astro;
+    const host = isJsx && !options.outDir && !options.base ? hostOf(file) : { options: { inline: isDevelopment() } };
+    const render = documentRenderer({ ...host.options, ...options, file: file.path });
+    const visit = (/** @type {any} */ parent) =>
+      parent.children?.forEach((/** @type {any} */ node, /** @type {number} */ index) => {
+        const info = `${node.lang} ${node.meta ?? ''}`;
+        if (node.type !== 'code' || !isFigure(info)) return visit(node);
+        if (dropsHtml && !isMdx) throw new Error('A figure is HTML: give remark-rehype the option allowDangerousHtml.');
+        const figure = render({ info, source: node.value, line: node.position?.start.line, isNested: parent !== tree });
+        parent.children[index] = isJsx
+          ? figureElement(figure.html, host.base, host.emit?.(node.value, figure))
+          : { type: 'html', value: figure.html, position: node.position };
+      });
+    visit(tree);
+  };
+};
