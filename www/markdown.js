@@ -143,9 +143,10 @@
       if (value !== undefined) player.setAttribute(name, value);
     }
     player.dataset.fence = '';
-    player.style.cssText = 'height: 0; margin: 0; overflow: hidden';
+    // A highlighter's `all: revert` on what is in its wrapper would override the element's own `display`.
+    player.style.cssText = 'display: block; height: 0; margin: 0; overflow: hidden';
     player.append(Object.assign(document.createElement('script'), { type: 'text/plain', textContent: script }));
-    const open = () => (player.style.cssText = 'margin: min(1em, 20px) 0');
+    const open = () => (player.style.cssText = 'display: block; margin: min(1em, 20px) 0');
     player.addEventListener('paxos:error', open);
     player.addEventListener('paxos:ready', () => {
       fence.isReady = true;

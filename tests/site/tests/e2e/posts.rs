@@ -119,7 +119,8 @@ fn fences_are_read_as_they_are_displayed() {
 fn block_is_shown_until_there_is_a_picture_and_with_an_error() {
     browser_test(async |page| {
         let body = format!(
-            "{FAR_BELOW}<div class=language-paxos><p>Figure 1</p><button>Copy</button><pre>{}</pre></div>{}",
+            "<style>div > * {{ all: revert }}</style>
+            {FAR_BELOW}<div class=language-paxos><p>Figure 1</p><button>Copy</button><pre>{}</pre></div>{}",
             lines("LINE\n"),
             fence("acceptors A\ncrsh A")
         );
@@ -131,6 +132,7 @@ fn block_is_shown_until_there_is_a_picture_and_with_an_error() {
         assert_eq!(outcomes(&page).await, ["x", error]);
         let after = json!([[true, false, false, true], [true, true]]);
         assert_eq!(page.eval::<Value>(seen).await, after);
+        until(&page, "all()[0].offsetHeight > 300").await;
     });
 }
 
