@@ -24,7 +24,7 @@ fn dialog_shows_the_snippet_and_a_preview() {
         let plain = snippet(&page).await;
         let expected = format!(
             "<script async=\"\" src=\"{0}embed.js\"></script>\n<paxos-playground scenario=\"duel\">\n\
-             <a href=\"{0}?scenario=duel\"><img src=\"{0}scenario/duel.png\" alt=\"Dueling proposers: open it in the \
+             <a href=\"{0}?scenario=duel\"><img src=\"{0}scenario/duel-still.svg\" alt=\"Dueling proposers: open it in the \
              Paxos Playground\" width=\"600\" loading=\"lazy\" /></a>\n</paxos-playground>\n",
             page.base_url()
         );

@@ -22,6 +22,7 @@ mod embed_element;
 mod embed_errors;
 mod embed_frames;
 mod embed_snippets;
+mod figures;
 mod first_visit;
 mod front_page;
 mod harness;

@@ -81,6 +81,8 @@ impl Drawing {
         }
         let moment = Moment::new(&run.scenario().setup, run.cluster(), Frame::UNMEASURED);
         let status = P::status(&moment).map_or(String::new(), |(status, _)| one_line(&status));
+        // A screen reader would spell out the sign before a status.
+        let status = status.trim_start_matches(|sign: char| !sign.is_alphanumeric() && sign != '“');
         let mut items = String::new();
         for caption in shown {
             put(

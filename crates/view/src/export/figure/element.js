@@ -193,6 +193,8 @@ class PaxosFigure extends HTMLElement {
     /** @type {any} */
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
+    const room = roomOnSlide(this);
+    if (room) live.style.maxHeight = `${room - 50}px`;
     const { scenario = '' } = drawing;
     if (!scenario.startsWith('{')) live.setAttribute('scenario', scenario);
     else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));

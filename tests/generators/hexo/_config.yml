@@ -1,0 +1,3 @@
+url: https://example.org/blog
+root: /blog/
+theme: plain

@@ -1,0 +1,1 @@
+require('paxos-playground/hexo')(hexo);
