@@ -95,6 +95,7 @@ const LINES = {
         { measured: `${none}, ${one}, ${ten} MiB; ${each} MiB` })],
   ],
   figures: [[/^(.+): ([\d.]+) (bytes|ms)$/, ([, what, number, unit]) => row(what, { measured: `${grouped(number)} ${unit}` })]],
+  posts: [[/^(.+?): (.+) \| (.*)$/, ([, what, figures, mermaid]) => row(what, { figures, Mermaid: mermaid })]],
   editor: SPREADS,
   text: SPREADS,
   programs: [
