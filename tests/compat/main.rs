@@ -6,6 +6,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod authoring;
 mod cli;
 mod describe;
 mod fixtures;

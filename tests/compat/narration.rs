@@ -1,7 +1,7 @@
 //! Checks that released share links, sessions and program files still open with their narration, which is the notes
 //! that a user attached to a run. `crates/ui-programs` and `tests/site` cover the links and storage of the code editor.
 
-use std::process::Command;
+use std::process::{Command, Output};
 
 use paxos_playground::history::{Run, Session};
 use paxos_playground::scenario::Narration;
@@ -11,7 +11,7 @@ use crate::fixtures::{folder, json, json_lines, strings};
 use crate::matching::assert_compatible;
 use crate::stored::attributes;
 
-const RELEASES: [&str; 2] = ["03d36b2c", "971cde02"];
+const RELEASES: [&str; 3] = ["03d36b2c", "971cde02", "0fe6cea6"];
 
 /// Returns the narrated runs of the built-in protocols in this file of each release.
 fn narrated_cases(file: &str) -> Vec<Value> {
@@ -43,7 +43,7 @@ fn assert_narrated(case: &Value, run: &Run) {
 #[test]
 fn links_keep_their_notes_and_can_be_shared_again() {
     let cases = narrated_cases("page-links.json");
-    assert_eq!(cases.len(), 4);
+    assert_eq!(cases.len(), 5);
     for case in cases {
         let run = Run::from_link(&case["fragment"].as_str().unwrap()[1..]).unwrap();
         assert_narrated(&case, &run);
@@ -54,7 +54,7 @@ fn links_keep_their_notes_and_can_be_shared_again() {
 #[test]
 fn a_session_keeps_its_notes_and_can_be_saved_again() {
     let cases = narrated_cases("page-storage.json");
-    assert_eq!(cases.len(), 2);
+    assert_eq!(cases.len(), 3);
     for case in cases {
         let saved = case["localStorage"]["paxos-session"].as_str().unwrap();
         let stored: Value = serde_json::from_str(saved).unwrap();
@@ -69,21 +69,18 @@ fn a_session_keeps_its_notes_and_can_be_saved_again() {
     }
 }
 
-/// Runs `paxos`, and returns its exit status and output.
-fn paxos(args: &[&str]) -> (Option<i32>, String) {
+/// Runs `paxos` to its end.
+pub fn paxos(args: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos"));
-    let output = command.args(args).output().unwrap();
-    (
-        output.status.code(),
-        String::from_utf8(output.stdout).unwrap(),
-    )
+    command.args(args).output().unwrap()
 }
 
 /// Returns the last line of the command's JSON output, with the exit status added.
-fn summary(command: &str, file: &str) -> Value {
-    let (status, output) = paxos(&[command, file, "--json"]);
-    let mut summary = json_lines(&output).pop().unwrap();
-    summary["status"] = json!(status);
+pub fn summary(command: &str, file: &str) -> Value {
+    let output = paxos(&[command, file, "--json"]);
+    let lines = String::from_utf8(output.stdout).unwrap();
+    let mut summary = json_lines(&lines).pop().unwrap();
+    summary["status"] = json!(output.status.code());
     summary
 }
 
@@ -110,10 +107,10 @@ fn replay_files(release: &str) -> Vec<[Vec<String>; 2]> {
                 assert_compatible(expected, &summary(command, file), file);
             }
         }
-        let (_, figure) = paxos(&["export", file, "--as", "html"]);
+        let figure = paxos(&["export", file, "--as", "html"]).stdout;
         [
             strings(&case["captions"]).map(String::from).collect(),
-            captions(&figure),
+            captions(&String::from_utf8(figure).unwrap()),
         ]
     };
     let cases = json(release, "files/expected.json");

@@ -27,6 +27,9 @@ function assertCompatible(recorded, actual, path) {
   }
 }
 
+/** Returns whether the text of a recorded file is a scenario with a program. */
+const isProgram = text => text.startsWith('{') && 'program' in JSON.parse(text);
+
 /** Loads the element's class with just enough of a DOM to define it. */
 async function loadElement() {
   const registry = new Map();
@@ -82,7 +85,7 @@ for (const release of ['1fe3534', '3deb79d', '1187049']) {
   });
 }
 
-for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02']) {
+for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02', '0fe6cea6']) {
   test(`the element keeps the attributes and methods of ${release}`, () => {
     const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, 'element.json'), 'utf8'));
     for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
@@ -93,11 +96,12 @@ for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02'])
 for (const [release, count] of [
   ['03d36b2c', 1],
   ['971cde02', 3],
+  ['0fe6cea6', 1],
 ]) {
   test(`the program files of ${release} give the same runs and verdicts`, async () => {
     const read = file => readFileSync(join(fixtures, release, 'files', file), 'utf8');
     const withoutExitStatus = ({ status: _status, ...fields }) => fields;
-    const cases = JSON.parse(read('expected.json')).filter(({ file }) => 'program' in JSON.parse(read(file)));
+    const cases = JSON.parse(read('expected.json')).filter(({ file }) => isProgram(read(file)));
     assert.equal(cases.length, count);
     for (const { file, run, check: verdict } of cases) {
       assertCompatible(withoutExitStatus(run), (await runProgram(read(file))).end, `runProgram(${file})`);
@@ -106,3 +110,26 @@ for (const [release, count] of [
     }
   });
 }
+
+test('the text scripts, rounds and table choices of 0fe6cea6 give the same runs and errors', () => {
+  const read = file => readFileSync(join(fixtures, '0fe6cea6/files', file), 'utf8');
+  const cases = JSON.parse(read('expected.json')).filter(({ file }) => !isProgram(read(file)));
+  assert.equal(cases.length, 9);
+  for (const { file, run, line, fields } of cases) {
+    if (!run.met) {
+      // The module also refuses a false expectation, for which no line is recorded.
+      const message = new RegExp(`line ${line ?? '\\d+'}:`, 'i');
+      assert.throws(() => new paxos.Cluster(read(file)), { message }, file);
+    } else {
+      const cluster = new paxos.Cluster(read(file));
+      cluster.run();
+      const { time, chosen, violations } = cluster.state();
+      const actual = { at: time, events: cluster.events().length, chosen: chosen?.value ?? null, violations };
+      const { status: _status, met: _met, ...expected } = run;
+      assertCompatible(expected, actual, file);
+      const { table, processes } = JSON.parse(cluster.export('scenario')[0].text);
+      const rounds = Object.fromEntries(processes.filter(it => it.rounds).map(it => [it.id, it.rounds]));
+      assert.deepEqual({ table, rounds }, { table: fields.table, rounds: fields.rounds ?? {} }, file);
+    }
+  }
+});

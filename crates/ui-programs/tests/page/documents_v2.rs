@@ -1,4 +1,4 @@
-//! Opens the `js.2` links and the version 2 documents that release `971cde02` wrote.
+//! Opens the `js.2` links and the version 2 documents that releases `971cde02` and `0fe6cea6` wrote.
 
 use paxos_ui::state::program::Document;
 use serde_json::{Value, json};
@@ -6,13 +6,20 @@ use serde_json::{Value, json};
 use crate::protocol::with_document;
 use crate::user::User;
 
-const LINKS: &str = include_str!("../../../../tests/compat/971cde02/page-links.json");
-const STORAGE: &str = include_str!("../../../../tests/compat/971cde02/page-storage.json");
+const LINKS: [&str; 2] = [
+    include_str!("../../../../tests/compat/971cde02/page-links.json"),
+    include_str!("../../../../tests/compat/0fe6cea6/page-links.json"),
+];
+const STORAGE: [&str; 2] = [
+    include_str!("../../../../tests/compat/971cde02/page-storage.json"),
+    include_str!("../../../../tests/compat/0fe6cea6/page-storage.json"),
+];
 
-/// Returns the cases that open the editor, which are those with a URL query.
-fn editor_cases(json: &str) -> Vec<Value> {
-    let mut cases: Vec<Value> = serde_json::from_str(json).unwrap();
-    cases.retain(|case| case["query"].is_string());
+/// Returns the cases that open the editor, which are those with `code` in their URL query.
+fn editor_cases(files: [&str; 2]) -> Vec<Value> {
+    let parse = |json| serde_json::from_str::<Vec<Value>>(json).unwrap();
+    let mut cases = files.map(parse).concat();
+    cases.retain(|case| case["query"].as_str().unwrap_or("").contains("code="));
     cases
 }
 
@@ -33,11 +40,11 @@ fn commands(file: &Value) -> Vec<String> {
 /// Opens a document, and compares its time, title, code, commands and notes with the recorded case.
 fn open_and_compare(document: Document, case: &Value) -> User {
     let (user, name) = (with_document(document), &case["name"]);
-    assert_eq!(
-        user.time().to_string(),
-        case["expect"]["data-time"],
-        "{name}"
-    );
+    // A case with two stages may have no recorded time.
+    if case.get("stages").is_none() {
+        let time = user.time().to_string();
+        assert_eq!(time, case["expect"]["data-time"], "{name}");
+    }
     if let Some(editor) = case.get("editor") {
         let shown = json!({"title": user.page.editor.document.title, "code": user.source()});
         assert_eq!(shown, *editor, "{name}");
@@ -49,15 +56,15 @@ fn open_and_compare(document: Document, case: &Value) -> User {
     if let Some(expected) = case.get("commands") {
         let file = user.page.export("scenario", None).unwrap();
         let mut file: Value = serde_json::from_str(&file.text).unwrap();
-        // Opening a note adds its origin.
-        for note in file["narration"]["notes"]
-            .as_array_mut()
-            .into_iter()
-            .flatten()
-        {
-            note.as_object_mut()
-                .unwrap()
-                .retain(|name, _| !["origin", "history"].contains(&&**name));
+        // Opening a note of `971cde02` adds its origin. Later releases recorded it.
+        let is_origin = |name: &String| ["origin", "history"].contains(&name.as_str());
+        let recorded = case["narration"]["notes"][0].as_object();
+        if !recorded.is_some_and(|note| note.keys().any(is_origin)) {
+            let notes = file["narration"]["notes"].as_array_mut();
+            for note in notes.into_iter().flatten() {
+                let fields = note.as_object_mut().unwrap();
+                fields.retain(|name, _| !is_origin(name));
+            }
         }
         assert_eq!(json!(commands(&file)), *expected, "{name}");
         assert_eq!(
@@ -71,7 +78,7 @@ fn open_and_compare(document: Document, case: &Value) -> User {
 #[test]
 fn released_links_open_and_can_be_shared_again() {
     let cases = editor_cases(LINKS);
-    assert_eq!(cases.len(), 6);
+    assert_eq!(cases.len(), 9);
     for case in cases {
         let is_embedded = case["query"].as_str().unwrap().contains("embed");
         let open =
@@ -84,7 +91,7 @@ fn released_links_open_and_can_be_shared_again() {
 #[test]
 fn released_documents_open_and_can_be_saved_again() {
     let cases = editor_cases(STORAGE);
-    assert_eq!(cases.len(), 2);
+    assert_eq!(cases.len(), 3);
     for case in cases {
         let id = case["query"]
             .as_str()

@@ -11,6 +11,8 @@ const LINKS: &str = include_str!("../../../compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../compat/03d36b2c/page-storage.json");
 const LINKS_V2: &str = include_str!("../../../compat/971cde02/page-links.json");
 const STORAGE_V2: &str = include_str!("../../../compat/971cde02/page-storage.json");
+const LINKS_WITH_TEXT: &str = include_str!("../../../compat/0fe6cea6/page-links.json");
+const STORAGE_WITH_TEXT: &str = include_str!("../../../compat/0fe6cea6/page-storage.json");
 
 /// A script that copies its argument into local storage.
 const STORE: &str = "Object.assign(localStorage, arguments[0]); return null";
@@ -143,12 +145,11 @@ fn released_storage_restores_programs_and_exercises() {
     });
 }
 
-#[test]
-fn released_v2_links_and_storage_open_where_they_were_left() {
-    browser_test(async |page| {
+/// Opens each recorded link or storage in these files, and compares the page with the recording.
+fn assert_reopened(files: [&'static str; 2]) {
+    browser_test(async move |page| {
         let page = open(page, "first-vote").await;
-        let cases =
-            [STORAGE_V2, LINKS_V2].map(|json| serde_json::from_str::<Vec<Value>>(json).unwrap());
+        let cases = files.map(|json| serde_json::from_str::<Vec<Value>>(json).unwrap());
         for case in cases.concat() {
             page.clear_storage().await;
             page.eval_with::<()>(STORE, vec![case["localStorage"].clone()])
@@ -164,17 +165,32 @@ fn released_v2_links_and_storage_open_where_they_were_left() {
                     == *expected
             })
             .await;
-            match case.get("editor") {
-                Some(editor) => assert_document(&page, editor).await,
-                None => assert!(
-                    page.title()
-                        .await
-                        .starts_with(case["title"].as_str().unwrap())
-                ),
+            if let Some(editor) = case.get("editor") {
+                assert_document(&page, editor).await;
+            }
+            if let Some(title) = case["title"].as_str() {
+                assert!(page.title().await.starts_with(title), "{title}");
+            }
+            if let Some(stages) = case["stages"].as_u64() {
+                let count = "return document.querySelectorAll('svg.stage').length";
+                page.wait_until("each run has its stage", async |page| {
+                    page.eval::<u64>(count).await == stages
+                })
+                .await;
             }
             if let Some(menu) = case.get("menu") {
                 assert_menu(&page, menu).await;
             }
         }
     });
+}
+
+#[test]
+fn released_v2_links_and_storage_open_where_they_were_left() {
+    assert_reopened([STORAGE_V2, LINKS_V2]);
+}
+
+#[test]
+fn released_text_scripts_rounds_and_origins_open_where_they_were_left() {
+    assert_reopened([STORAGE_WITH_TEXT, LINKS_WITH_TEXT]);
 }
