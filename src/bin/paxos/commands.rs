@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 
 use anstream::ColorChoice;
+use clap::error::ErrorKind;
 use clap::{Arg, ArgAction, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use super::options::{text, unknown};
@@ -77,8 +78,16 @@ enum Command {
     Man(man::Request),
 }
 
-/// Returns the definition of the command line, from which the parser, the help and the completions are generated.
+/// Returns the definition of the command line, from which the help and the completions are generated.
 fn definition() -> clap::Command {
+    parser().mut_subcommands(|command| match command.get_name() {
+        "run" => command.after_help(run::notes()),
+        _ => command,
+    })
+}
+
+/// Returns the definition without the notes of `run`, which take longer to write than most commands take to run.
+fn parser() -> clap::Command {
     // An option takes the next argument as its value, even one that begins with a hyphen.
     let configure = |arg: Arg| match (arg.get_action().takes_values(), arg.is_positional()) {
         (true, is_positional) => arg
@@ -93,14 +102,16 @@ fn definition() -> clap::Command {
 /// Runs the command that the arguments name. An error is one sentence about invalid input.
 pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
     let args = command_first(apply_color(args)?);
-    let parsed = definition()
-        .no_binary_name(true)
-        .try_get_matches_from(&args);
+    let parse = |paxos: clap::Command| paxos.no_binary_name(true).try_get_matches_from(&args);
+    let parsed = parse(parser()).or_else(|error| match error.kind() {
+        ErrorKind::DisplayHelp => parse(definition()),
+        _ => Err(error),
+    });
     let cli = match parsed.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
         // clap returns the help and the version as errors, so print those as normal output.
         Err(error) if !error.use_stderr() => return print(&error.to_string()),
-        Err(error) => return Err(usage_error::describe(&error, definition(), args.first())),
+        Err(error) => return Err(usage_error::describe(&error, parser(), args.first())),
     };
     match cli.command {
         Command::Run(request) => run::command(request),

@@ -52,7 +52,7 @@ Built-in scenarios:
 /// The arguments of `paxos run`.
 #[derive(clap::Args)]
 #[command(before_help = "Run a scenario in the deterministic simulator and print its events.")]
-#[command(override_usage = "paxos run [options] <file or id>", after_help = notes())]
+#[command(override_usage = "paxos run [options] <file or id>")]
 pub struct Request {
     /// a scenario file, a program (.js), `-` for standard input, or a built-in id
     #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
@@ -162,8 +162,8 @@ pub fn limited(reached: &Reached) -> Result<Status, String> {
     Ok(Status::Incomplete)
 }
 
-/// Returns the help that follows the options.
-fn notes() -> String {
+/// Returns the help that follows the options. This parses every built-in scenario for its title.
+pub fn notes() -> String {
     let lines = scenarios::all();
     let lines = lines.map(|scenario| format!("  {:<26}{}\n", scenario.id, scenario.title));
     NOTES.to_owned() + &lines.collect::<String>()
