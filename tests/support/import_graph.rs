@@ -7,9 +7,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 /// Returns, for each file, the other files that it uses.
 pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
+    // A scan takes seconds, and several tests need its result.
+    static USES: LazyLock<BTreeMap<String, BTreeSet<String>>> = LazyLock::new(scan);
+    USES.clone()
+}
+
+fn scan() -> BTreeMap<String, BTreeSet<String>> {
     let mut modules = Modules::new();
     for layer in fs::read_dir("crates").unwrap() {
         read(&layer.unwrap().path(), Path::new("src"), &mut modules);
@@ -155,7 +162,7 @@ fn import(
 /// Returns the paths written directly in code, such as `super::limits::LINK`.
 fn inline_paths(code: &str) -> impl Iterator<Item = Vec<String>> {
     let words = code.split(|sign: char| !sign.is_alphanumeric() && sign != '_' && sign != ':');
-    let paths = words.map(|word| {
+    let paths = words.filter(|word| word.contains(':')).map(|word| {
         word.trim_matches(':')
             .split("::")
             .map(String::from)
