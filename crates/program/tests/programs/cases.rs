@@ -29,10 +29,24 @@ struct Case {
     error: Option<(u32, String)>,
 }
 
-fn run_all(cases: &str) {
+const VERDICTS: &str = include_str!("../../../../tests/programs/verdicts.json");
+const STATE: &str = include_str!("../../../../tests/programs/state.json");
+const ORDINARY: &str = include_str!("../../../../tests/programs/ordinary.json");
+const ERRORS: &str = include_str!("../../../../tests/programs/errors.json");
+
+/// A part of a file's cases. `script/test` runs the sample, and `.ci/run` also runs the rest.
+#[derive(Clone, Copy, PartialEq)]
+enum Part {
+    /// Every eighth case.
+    Sample,
+    Rest,
+}
+
+fn run(cases: &str, part: Part) {
     let mut wrong = Vec::new();
-    for case in serde_json::from_str::<Vec<Case>>(cases).unwrap() {
-        if case.slow && !is_long_run() {
+    let cases: Vec<Case> = serde_json::from_str(cases).unwrap();
+    for (index, case) in cases.into_iter().enumerate() {
+        if (index % 8 == 0) != (part == Part::Sample) || case.slow && !is_long_run() {
             continue;
         }
         let edits = Vec::from_iter(case.edits.iter().map(|(old, new)| (&**old, &**new)));
@@ -86,23 +100,30 @@ fn run_all(cases: &str) {
 }
 
 #[test]
+fn a_sample_of_each_file_gets_its_results() {
+    for cases in [VERDICTS, STATE, ORDINARY, ERRORS] {
+        run(cases, Part::Sample);
+    }
+}
+
+#[test]
 fn each_program_gets_its_verdict_and_length() {
-    run_all(include_str!("../../../../tests/programs/verdicts.json"));
+    run(VERDICTS, Part::Rest);
 }
 
 #[test]
 fn each_kind_of_state_gets_its_verdict() {
-    run_all(include_str!("../../../../tests/programs/state.json"));
+    run(STATE, Part::Rest);
 }
 
 #[test]
 fn ordinary_javascript_gets_the_right_result() {
-    run_all(include_str!("../../../../tests/programs/ordinary.json"));
+    run(ORDINARY, Part::Rest);
 }
 
 #[test]
 fn bad_input_is_refused_with_its_line_and_cause() {
-    run_all(include_str!("../../../../tests/programs/errors.json"));
+    run(ERRORS, Part::Rest);
 }
 
 #[test]
