@@ -24,7 +24,7 @@ const ALLOWED = new Set(
     overflow-anchor forced-color-adjust print-color-adjust:exact -webkit-touch-callout break-after:avoid page
     font-family:ui-monospace`,
     'the code tests for it first':
-      'adoptedStyleSheets replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
+      'adoptedStyleSheets checkVisibility replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
     'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
     OffscreenCanvas VideoFrame fullRange copyTo codedWidth codedHeight colorSpace transferToFixedLength aspectRatio
     frameRate encodeQueueSize resize`,

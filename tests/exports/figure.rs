@@ -217,7 +217,11 @@ fn a_figure_links_to_the_same_run_and_notes() {
     let run = Run::from_link(link.split('"').next().unwrap()).unwrap();
     assert_eq!(run.narration(), played.narration());
     let refused = figure(&played, Some("javascript:alert(1)")).unwrap();
-    assert!(!refused.text.contains("href") && refused.note.is_some());
+    assert!(
+        !refused.text.contains(" href=")
+            && !refused.text.contains("javascript:")
+            && refused.note.is_some()
+    );
 }
 
 #[test]

@@ -161,7 +161,7 @@ test("a figure has the scenario's narration, and links to the playground if that
   const [{ name, mediaType, text }] = cluster.export("html");
   assert.deepEqual([name, mediaType], ["mine.html", "text/html"]);
   assert.match(text, />My note<\/li>/);
-  assert.doesNotMatch(text, /href=/);
+  assert.doesNotMatch(text, / href=/);
   const [linked] = cluster.export("html", { playground: new URL("https://example.org/paxos/") });
   assert.match(linked.text, /href="https:\/\/example.org\/paxos\/#/);
 });

@@ -4,7 +4,9 @@
 use std::fmt::Write as _;
 
 use crate::base::hundredths;
-use crate::export::film::{DARK, DEFAULT_OPENING, FOREVER, Piece, Recording, STYLE, Script, frame};
+use crate::export::film::{
+    DARK, DEFAULT_OPENING, FOREVER, Piece, Recording, STYLE, Script, Size, frame,
+};
 use crate::export::markup::markup;
 use crate::export::names::{one_line, put};
 use crate::export::style::{BASE, BASE_DARK};
@@ -16,8 +18,10 @@ use crate::view::geometry::Point;
 use crate::view::letters::width;
 use crate::view::verbatim::split_for;
 
-use super::LAYOUTS;
 use super::escaping::{text, with_apostrophes};
+
+/// The size of the stage in a blog's column and on a phone.
+pub const LAYOUTS: [Size; 2] = [Size::figure(646.0, 410.0), Size::figure(366.0, 438.0)];
 
 /// The recorded parts of a figure.
 pub struct Drawing {

@@ -122,7 +122,7 @@ class PaxosFigure extends HTMLElement {
   }
 
   /** The figure's files are beside its script, whose URL a site may have rewritten. */
-  #url(/** @type {string} */ path) {
+  #resolve(/** @type {string} */ path) {
     return new URL(path, this.parentElement?.querySelector('script')?.src || document.baseURI).href;
   }
 
@@ -131,7 +131,7 @@ class PaxosFigure extends HTMLElement {
     const { signal } = (this.#near = new AbortController());
     const { drawing: inline = '', file } = this.dataset;
     /** @type {import('./player.js').Drawing | undefined} */
-    const drawing = await (file ? fetch(this.#url(file)) : Promise.resolve(new Response(inline)))
+    const drawing = await (file ? fetch(this.#resolve(file)) : Promise.resolve(new Response(inline)))
       .then(response => response.json())
       .catch(error => console.warn('A Paxos figure stays a picture, because its drawing did not load.', error));
     if (signal.aborted) return;
@@ -189,12 +189,12 @@ class PaxosFigure extends HTMLElement {
     const [button, place, { drawing }] = [this.#find('.try'), this.#find('.live'), this.#player];
     if (!drawing || this.#find('paxos-playground')) return;
     const link = this.querySelector('[slot=link] a')?.getAttribute('href') ?? '';
-    const base = new URL('./', this.#url(this.getAttribute('live') || link)).href;
+    const base = new URL('./', this.#resolve(this.getAttribute('live') || link)).href;
     /** @type {any} */
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
     const room = roomOnSlide(this);
-    if (room) live.style.maxHeight = `${room - 50}px`;
+    if (room) live.style.setProperty('max-height', `${room - 50}px`);
     const { scenario = '' } = drawing;
     if (!scenario.startsWith('{')) live.setAttribute('scenario', scenario);
     else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));

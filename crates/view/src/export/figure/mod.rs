@@ -10,7 +10,7 @@
 //! `<script>` or `<style>`, because frameworks reject those tags or do not run them. The picture's `load` event starts
 //! the controller instead, which also works in inserted HTML.
 
-mod drawing;
+pub(super) mod drawing;
 mod escaping;
 mod listing;
 
@@ -21,15 +21,12 @@ use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, built_in};
 use crate::view::description::Described;
 
-use super::film::{Script, Size};
+use super::film::Script;
 use super::format::{ExportError, ExportFile};
 use super::names::stem_of;
 use drawing::Drawing;
 use escaping::{attribute, data_url, text};
 use listing::listing;
-
-/// The size of the stage in a blog's column and on a phone.
-pub(super) const LAYOUTS: [Size; 2] = [Size::figure(646.0, 410.0), Size::figure(366.0, 438.0)];
 
 /// Where a figure finds its picture, its drawing and the controller.
 #[derive(Clone, Copy)]

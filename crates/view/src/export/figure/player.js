@@ -29,6 +29,7 @@ export class Player {
   #goal = 0;
   #frame = 0;
   #timer = 0;
+  #updated = 0;
   #ratio = 0;
   #hasStarted = false;
   #prefersTable = false;
@@ -130,7 +131,7 @@ export class Player {
   }
 
   /** A slide or a tab can be in the viewport and yet invisible, which no observer reports. */
-  get #isVisible() {
+  get #isOnScreen() {
     return this.#find('section').checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) ?? true;
   }
 
@@ -168,18 +169,19 @@ export class Player {
     clearTimeout(this.#timer);
     const starts = !this.#hasStarted && this.#ratio >= 0.5 && !reduced.matches;
     const isDue = this.drawing && this.#ratio > 0 && !document.hidden && (starts || to > at);
-    const plays = isDue && this.#isVisible;
+    const plays = isDue && this.#isOnScreen;
     if (isDue && !plays) this.#timer = window.setTimeout(() => this.resume(), 300);
     if (plays && starts) [this.#hasStarted, to] = [true, this.#duration];
     [this.#time, this.#goal, this.#since] = [at, to, plays ? performance.now() : 0];
     if (!this.drawing) return;
+    this.#updated = -Infinity;
     const play = this.#find('.play');
     const does = to > at ? 'Pause' : this.#duration > at ? 'Play' : 'Replay';
     if (play.dataset.does !== does) play.textContent = play.dataset.does = does;
     const tick = () => {
       this.#show();
       if (!plays) return;
-      const goesOn = () => this.#goal > this.#now && this.#isVisible;
+      const goesOn = () => this.#goal > this.#now && this.#isOnScreen;
       this.#frame = requestAnimationFrame(() => (goesOn() ? tick() : this.resume()));
     };
     tick();
@@ -192,8 +194,11 @@ export class Player {
 
   #show() {
     const [find, stops, at, shown] = [this.#find, this.#stops, this.#now, this.#shown];
-    const [index, caption, count] = [this.#stopAt(at), find('.narration'), find('.count')];
     this.paint(shown);
+    // The controls need no more than ten updates a second.
+    if (this.#since && at - this.#updated < 100) return;
+    this.#updated = at;
+    const [index, caption, count] = [this.#stopAt(at), find('.narration'), find('.count')];
     find('input').value = at;
     find('.back').setAttribute('aria-disabled', !at);
     find('.next').setAttribute('aria-disabled', at >= this.#duration);

@@ -19,6 +19,9 @@ const FADE = 20;
  */
 const addShape = (parent, tag) => parent.appendChild(document.createElementNS('http://www.w3.org/2000/svg', tag));
 
+/** @type {(at: number, from: number, to: number) => number} Returns how far a time is through a span, from 0 to 1. */
+const progress = (at, from, to) => (at <= from ? 0 : at >= to ? 1 : (at - from) / (to - from));
+
 /**
  * Splits numbers into rows, each of which starts with its absolute time.
  * @param {number[]} numbers
@@ -44,24 +47,24 @@ function addPiece(parent, [markup, switches, trip = []]) {
   const waypoints = rowsOf(trip, 3);
   const end = trip.length % 3 ? Number(waypoints.pop()?.[0]) : Infinity;
   const start = waypoints[0]?.[0];
-  let wasShown = false;
-  let previous = '';
+  // Nothing changes from `from` to `until`, so most frames cost a piece two comparisons.
+  let [from, until, wasShown] = [0, 0, false];
+  const changes = [...times, start, start + FADE, end, end + FADE, ...waypoints.map(([time]) => time)];
   return (/** @type {number} */ at) => {
-    const fade = (/** @type {number} */ since) => Math.min(1, Math.max(0, (at - since) / FADE));
-    const opacity = (start ? fade(start) : 1) - fade(end);
-    const isShown = opacity > 0 && times.filter(time => time <= at).length % 2 === 1;
+    if (from <= at && at < until) return;
+    from = Math.max(0, ...changes.filter(time => time <= at));
+    until = Math.min(...changes.filter(time => time > at));
+    const opacity = (start ? progress(at, start, start + FADE) : 1) - progress(at, end, end + FADE);
+    const isShown = at >= (start ?? 0) && at < end + FADE && times.filter(time => time <= at).length % 2 === 1;
     if (isShown !== wasShown) group.innerHTML = isShown ? markup : '';
     wasShown = isShown;
     if (!isShown || !trip.length) return;
     const passed = waypoints.filter(([time]) => time <= at).length;
-    const [from, to] = [waypoints[Math.max(0, passed - 1)], waypoints[Math.min(passed, waypoints.length - 1)]];
-    const share = to[0] > from[0] ? (at - from[0]) / (to[0] - from[0]) : 0;
-    const place = [1, 2].map(axis => from[axis] + (to[axis] - from[axis]) * share);
-    // A message at rest must not cause a repaint.
-    if (previous === `${opacity} ${place}`) return;
-    previous = `${opacity} ${place}`;
-    group.setAttribute('opacity', `${opacity}`);
-    group.setAttribute('transform', `translate(${place})`);
+    const [[left, x, y], [arrives, toX, toY]] = [waypoints[passed - 1], waypoints[passed] ?? waypoints[passed - 1]];
+    const share = progress(at, left, arrives);
+    group.setAttribute('opacity', `${Math.max(0, opacity)}`);
+    group.setAttribute('transform', `translate(${x + (toX - x) * share} ${y + (toY - y) * share})`);
+    if (x !== toX || y !== toY || at < start + FADE || at >= end) until = from;
   };
 }
 

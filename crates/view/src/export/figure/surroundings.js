@@ -6,6 +6,9 @@
  * @param {string} color
  */
 function channels(color) {
+  // A canvas costs several megabytes.
+  const [red, green, blue, alpha = 1] = color.match(/[\d.]+/g)?.map(Number) ?? [];
+  if (color.startsWith('rgb')) return [red, green, blue, alpha * 255];
   const canvas = Object.assign(document.createElement('canvas'), { width: 1, height: 1 });
   const probe = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', { willReadFrequently: true }));
   probe.fillStyle = color;

@@ -5,7 +5,7 @@
 
 use roxmltree::{Document, Node};
 
-use crate::export::figure::LAYOUTS;
+use crate::export::figure::drawing::LAYOUTS;
 use crate::export::markup::markup;
 use crate::history::Run;
 use crate::protocol::Invariant;
