@@ -89,7 +89,7 @@ const TOOLS = {
 
 /** Nothing but what is seen and done: elements with their attributes, and text without its margins. */
 function tree(node) {
-  if (node.nodeType === 3) return node.textContent.trim();
+  if (node.nodeType === 3) return node.textContent.trim().replace(/\s+/g, ' ');
   // Paragraphs of a Markdown around what was pasted mean nothing to it.
   const children = [...(node.localName === 'template' ? node.content : node).childNodes].map(tree).flat().filter(child => child !== '');
   if (node.localName === 'p') return children;
