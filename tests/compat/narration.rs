@@ -92,7 +92,11 @@ fn captions(figure: &str) -> Vec<String> {
         let texts = item.descendants().filter(|node| node.is_text());
         texts.filter_map(|node| node.text()).collect()
     };
-    list.root_element().children().map(text).collect()
+    let items = list
+        .root_element()
+        .children()
+        .filter(roxmltree::Node::is_element);
+    items.map(text).collect()
 }
 
 /// Asserts the recorded runs and verdicts of a release's files. Returns the recorded and current captions of each.

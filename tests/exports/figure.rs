@@ -105,7 +105,7 @@ fn the_plain_content_is_the_title_the_outcome_and_the_captions() {
     let html = figure.element(Assets::Inline, None).replace(" v-pre", "");
     let parsed = roxmltree::Document::parse(&html).unwrap();
     let element = parsed.root_element().first_child().unwrap();
-    let children = Vec::from_iter(element.children());
+    let children = Vec::from_iter(element.children().filter(roxmltree::Node::is_element));
     let names = Vec::from_iter(children.iter().map(|child| child.tag_name().name()));
     assert_eq!(names, ["div", "img", "ol"]);
     assert_eq!(element.attribute("data-drawing"), Some(figure.drawing()));

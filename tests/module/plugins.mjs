@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import test from 'node:test';
 
 import { Cluster } from 'paxos-playground';
+import eleventy from 'paxos-playground/eleventy';
 import hexoPlugin from 'paxos-playground/hexo';
 import markdownIt from 'paxos-playground/markdown-it';
 import remark from 'paxos-playground/remark';
@@ -94,20 +95,40 @@ test('remark replaces only paxos fences, and includes the controller until a fig
   );
 });
 
-test('markdown-it renders a figure in place of a fence', () => {
+/** Returns what a markdown-it with this plugin makes of fences with these info strings; null for one that stays. */
+function throughMarkdownIt(install, infos, env) {
   const rules = [];
   const md = { core: { ruler: { push: (_, rule) => rules.push(rule) } }, renderer: { rules: {} } };
-  markdownIt(md, { base: '/' });
-  const fence = info => ({ type: 'fence', info, content: SCRIPT, map: [0, 6], level: 0 });
-  const tokens = [fence('js'), fence('paxos title="a live run"'), fence('paxos live')];
-  rules[0]({ tokens });
-  assert.equal(tokens[0].type, 'fence');
-  const [still, live] = [1, 2].map(at => md.renderer.rules[tokens[at].type](tokens, at));
-  assert.match(still, CHOSEN);
+  install({ ...md, use: (plugin, options) => plugin(md, options) });
+  const tokens = infos.map(info => ({ type: 'fence', info, content: SCRIPT, map: [0, 6], level: 0 }));
+  rules[0]({ tokens, env });
+  return tokens.map(({ type }, at) => md.renderer.rules[type]?.(tokens, at) ?? null);
+}
+
+test('markdown-it renders a figure in place of a fence, with the options of that fence', () => {
+  const live = ['paxos live', 'Paxos {1} Live', 'paxos live="true"'];
+  const still = ['paxos', 'paxos title="a live run"', 'paxos live=false', 'paxos lively'];
+  const [other, ...figures] = throughMarkdownIt(md => md.use(markdownIt, { base: '/' }), ['js', ...live, ...still]);
+  assert.equal(other, null);
+  for (const html of figures) assert.match(html, CHOSEN);
   assert.deepEqual(
-    [still, live].map(html => html.includes(' live=')),
-    [false, true],
+    figures.map(html => html.includes(' live=')),
+    [...live.map(() => true), ...still.map(() => false)],
   );
+});
+
+test('Vue, Svelte and the image plugin of Eleventy find nothing to compile in a figure', () => {
+  const [vue] = throughMarkdownIt(md => md.use(markdownIt, { base: '/' }), ['paxos'], { sfcBlocks: {} });
+  assert.doesNotMatch(vue, /<script|<img [^>]* src=/);
+  assert.match(vue, /<component is="script" src=/);
+
+  const tree = { type: 'root', children: [code('paxos', SCRIPT)] };
+  remark()(tree, { data: {}, filename: 'post.md' });
+  assert.equal(JSON.parse(/^\{@html ([^<]*)\}$/.exec(tree.children[0].value)[1]), renderFigure(SCRIPT).html);
+
+  const config = { getFilter() {}, pathPrefix: '/blog/', directories: { output: mkdtempSync('site-') } };
+  const [html] = throughMarkdownIt(md => eleventy({ ...config, amendLibrary: (_, amend) => amend(md) }), ['paxos']);
+  assert.match(html, /<img eleventy:ignore [^>]* src="\/blog\/paxos-playground\//);
 });
 
 test('Hexo leaves an example inside a longer fence alone, and serves the files of the others', () => {

@@ -24,6 +24,7 @@ const HELP = `Usage:
                                   or a built-in scenario, to standard output or to PATH
 
 Formats: ${FORMATS.join(', ')}
+The second line of an html file is the figure to paste. For a GIF or a video, use Share in the playground.
 
 To run, test or model-check a scenario, to validate a trace, and for more export options, use
 ${NATIVE}.`;

@@ -12,8 +12,7 @@ module.exports = function paxos(config, options = {}) {
     // The HTML base plugin adds the prefix to every URL by itself.
     const base = config.getFilter('htmlBaseUrl') ? '/' : config.pathPrefix;
     md.use(plugin, { outDir: config.directories.output, base, ...options });
-    if (!config.plugins.some((/** @type {any} */ it) => it.plugin?.name === 'eleventyImageTransformPlugin')) return;
-    // That plugin would look for the picture among the site's sources.
+    // Eleventy's image plugin would look for the picture among the site's sources.
     const render = md.renderer.rules.paxos_figure;
     md.renderer.rules.paxos_figure = (/** @type {any[]} */ ...args) =>
       render(...args).replace('<img ', '<img eleventy:ignore ');

@@ -15,6 +15,8 @@ const { renderFigure } = require('./render.cjs');
 /** Highlighters let options follow the language without a space, as in `paxos{2}`. */
 const isFigure = (/** @type {string} */ info) => /^\s*paxos(?![\w-])/i.test(info);
 
+const LIVE = /[\s,{]live(?:=([^\s,}]+))?(?![^\s,}])/i;
+
 /** Development servers get self-contained figures, so that an edit leaves no files behind. */
 const isDevelopment = () => process.env.NODE_ENV === 'development';
 
@@ -25,8 +27,9 @@ const isDevelopment = () => process.env.NODE_ENV === 'development';
 function documentRenderer(options) {
   let first = true;
   return (/** @type {Fence} */ { info, source, line, isNested }) => {
-    const words = info.replace(/"[^"]*"|'[^']*'/g, '').split(/[\s,{}]+/);
-    const own = { ...options, line, first, ...(words.includes('live') && { live: true }) };
+    // Any other option may be meant for another plugin.
+    const [option, value] = LIVE.exec(info.replace(/(?<!live)=("[^"]*"|'[^']*')/gi, '')) ?? [];
+    const own = { ...options, line, first, ...(option && { live: !/false/i.test(value ?? '') }) };
     first &&= isNested;
     return { ...renderFigure(source, own), options: own };
   };

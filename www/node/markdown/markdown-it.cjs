@@ -1,5 +1,5 @@
 // @ts-check
-// `paxos-playground/markdown-it`: turns each `paxos` fence into a figure, also in VitePress.
+// `paxos-playground/markdown-it`: turns each `paxos` fence into a figure, also in VitePress and VuePress.
 
 const { join } = require('node:path');
 
@@ -45,7 +45,13 @@ module.exports = function paxos(md, options = {}) {
   const defaults = config && !options.outDir ? vitePress(config, figures) : { inline: isDevelopment() };
   // A token of its own keeps highlighters from adding their frames and buttons.
   md.core.ruler.push('paxos', (/** @type {any} */ { tokens, env }) => {
-    const render = documentRenderer({ ...defaults, ...options, file: env?.page?.inputPath ?? env?.path });
+    const render = documentRenderer({
+      ...defaults,
+      ...options,
+      file: env?.page?.inputPath ?? env?.filePath ?? env?.path,
+    });
+    // Vue's Markdown plugins, which VuePress also uses, collect the blocks of a component there.
+    const isVue = config || env?.sfcBlocks;
     for (const token of tokens.filter((/** @type {any} */ it) => it.type === 'fence' && isFigure(it.info))) {
       const figure = render({
         info: token.info,
@@ -54,7 +60,7 @@ module.exports = function paxos(md, options = {}) {
         isNested: token.level > 0,
       });
       if (config && !isDevelopment()) figures.push(figure);
-      Object.assign(token, { type: 'paxos_figure', content: config ? forVue(figure.html) : figure.html });
+      Object.assign(token, { type: 'paxos_figure', content: isVue ? forVue(figure.html) : figure.html });
     }
   });
   md.renderer.rules.paxos_figure = (/** @type {any[]} */ tokens, /** @type {number} */ at) => `${tokens[at].content}\n`;

@@ -48,6 +48,9 @@ function hostOf(/** @type {any} */ file) {
   return ['js', 'mjs', 'ts', 'mts'].some(it => existsSync(`next.config.${it}`)) ? next() : { options: {} };
 }
 
+/** Svelte would compile the figure's `onload` attribute and its script. */
+const forSvelte = (/** @type {string} */ html) => `{@html ${JSON.stringify(html).replaceAll('<', '\\u003c')}}`;
+
 /**
  * @this {any}
  * @param {import('./render.d.cts').Options} [options]
@@ -59,8 +62,10 @@ module.exports = function paxos(options = {}) {
   const dropsHtml = plugins.some(([{ name }, own]) => name === 'remarkRehype' && !own?.allowDangerousHtml);
   return (/** @type {any} */ tree, /** @type {any} */ file) => {
     const isJsx = isMdx && !file.data.astro;
+    // Only mdsvex gives its files this field.
+    const isSvelte = 'filename' in file;
     const host = isJsx && !options.outDir && !options.base ? hostOf(file) : { options: { inline: isDevelopment() } };
-    const render = documentRenderer({ ...host.options, ...options, file: file.path });
+    const render = documentRenderer({ ...host.options, ...options, file: file.path ?? file.filename });
     const visit = (/** @type {any} */ parent) =>
       parent.children?.forEach((/** @type {any} */ node, /** @type {number} */ index) => {
         const info = `${node.lang} ${node.meta ?? ''}`;
@@ -69,7 +74,7 @@ module.exports = function paxos(options = {}) {
         const figure = render({ info, source: node.value, line: node.position?.start.line, isNested: parent !== tree });
         parent.children[index] = isJsx
           ? figureElement(figure.html, host.base, host.emit?.(node.value, figure))
-          : { type: 'html', value: figure.html, position: node.position };
+          : { type: 'html', value: isSvelte ? forSvelte(figure.html) : figure.html, position: node.position };
       });
     visit(tree);
   };

@@ -107,6 +107,29 @@ fn a_figure_waits_in_a_hidden_tab_and_follows_any_theme_switch() {
 }
 
 #[test]
+fn a_figure_fits_its_slide() {
+    browser_test(async |page| {
+        let figure = figure(&page).await;
+        let content = format!("<h1>Heading</h1>{figure}<p id=last>Last line</p>");
+        for deck in [
+            format!(
+                "<div class=reveal><div id=slide class=slides style='height:520px'><section>{content}</section></div></div>"
+            ),
+            format!(
+                "<svg width=900 height=560><foreignObject width=900 height=560><section id=slide style='height:520px'>{content}"
+            ),
+        ] {
+            let _blog = visit(
+                &page,
+                &format!("<style>h1, p {{ margin: 0 }}</style>{deck}"),
+            )
+            .await;
+            wait_for(&page, "part('.drawn') && Math.abs(last.getBoundingClientRect().bottom - slide.getBoundingClientRect().bottom) < 2").await;
+        }
+    });
+}
+
+#[test]
 fn the_live_player_loads_on_request_at_the_figures_moment() {
     browser_test(async |page| {
         let figure = figure(&page)

@@ -91,7 +91,7 @@ impl Drawing {
         for caption in shown {
             put(
                 &mut items,
-                &["<li dir=\"auto\">", &caption_html(run, caption), "</li>"],
+                &["<li dir=\"auto\">", &caption_html(run, caption), "</li> "],
             );
         }
         Self {

@@ -3,7 +3,7 @@
 
 import { Player } from './player.js';
 import { drawStage } from './stage.js';
-import { fillPage, followListing, roomOnSlide, themeOf } from './surroundings.js';
+import { fillPage, followListing, roomFor, themeOf } from './surroundings.js';
 
 /** The text of figure.css, which `Figure::controller` inserts. */
 const STYLE = '%STYLE%';
@@ -162,8 +162,9 @@ class PaxosFigure extends HTMLElement {
     const index = clientWidth > PHONE ? 0 : 1;
     const layout = this.#player.drawing?.layouts[index];
     if (!layout || !clientWidth) return;
-    const room = roomOnSlide(this);
-    if (room) section.style.setProperty('--room', `${room}px`);
+    const room = roomFor(this);
+    if (room !== undefined) section.style.setProperty('--room', `${room}px`);
+    this.#find('.box').classList.toggle('tight', room !== undefined);
     if (layout === this.#layout) return;
     this.#layout = layout;
     const [width, height] = String(this.dataset.size)
@@ -193,8 +194,8 @@ class PaxosFigure extends HTMLElement {
     /** @type {any} */
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
-    const room = roomOnSlide(this);
-    if (room) live.style.setProperty('max-height', `${room - 50}px`);
+    // The player scales down to the figure's height. On a slide, that has to include the row below it.
+    live.style.setProperty('max-height', `${this.#find('section').offsetHeight - (roomFor(this) ? 50 : 0)}px`);
     const { scenario = '' } = drawing;
     if (!scenario.startsWith('{')) live.setAttribute('scenario', scenario);
     else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));

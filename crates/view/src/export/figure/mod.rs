@@ -160,7 +160,7 @@ impl Figure {
         let title = match self.title.trim() {
             "" => String::new(),
             title => format!(
-                "<div slot=\"title\" dir=\"auto\"><b>{}</b></div>",
+                "<div slot=\"title\" dir=\"auto\"><b>{}</b></div> ",
                 text(title)
             ),
         };

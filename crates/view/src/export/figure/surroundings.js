@@ -33,14 +33,22 @@ export function themeOf(element) {
 }
 
 /**
- * Returns the height that an element has on its reveal.js slide, in pixels before the deck is scaled, or 0.
+ * Returns the height that an element may take: its `max-height`, or what its slide in reveal.js or Marp has left.
  * @param {HTMLElement} element
  */
-export function roomOnSlide(element) {
-  const [deck, slide] = [element.closest('.reveal .slides'), element.closest('section')];
-  if (!deck || !slide) return 0;
-  const [own, around] = [element, slide].map(it => it.getBoundingClientRect());
-  return deck.clientHeight - ((own.top - around.top) * element.offsetWidth) / own.width - 24;
+export function roomFor(element) {
+  const length = (/** @type {Element} */ of, /** @type {string} */ name) =>
+    parseFloat(getComputedStyle(of).getPropertyValue(name));
+  if (getComputedStyle(element).getPropertyValue('max-height').endsWith('px')) return length(element, 'max-height');
+  const slide = element.closest('.reveal .slides section, foreignObject > section');
+  if (!slide) return undefined;
+  const parts = /** @type {HTMLElement[]} */ ([...slide.children]).filter(
+    part => part.offsetHeight && getComputedStyle(part).position !== 'absolute',
+  );
+  const used =
+    Math.max(...parts.map(part => part.offsetTop + part.offsetHeight)) - Math.min(...parts.map(part => part.offsetTop));
+  const padding = length(slide, 'padding-top') + length(slide, 'padding-bottom');
+  return (slide.closest('.slides') ?? slide).clientHeight - padding - used + element.offsetHeight;
 }
 
 /**
