@@ -483,6 +483,12 @@
       const { signal } = this.#ends;
       window.addEventListener('message', event => this.#hear(event), { signal });
       frame.addEventListener('load', () => this.#await(PATIENCE), { signal });
+      // A presenter's clicker turns the slide even after a click in the frame, if that has the page's origin.
+      frame.addEventListener('load', () => this.closest(SLIDE) && frame.contentDocument?.addEventListener('keydown', event => {
+        if (!event.key.startsWith('Page')) return;
+        frame.blur();
+        document.dispatchEvent(new KeyboardEvent('keydown', event));
+      }), { signal });
       matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#paint(), { signal });
       // Some pages fade from one theme to the other.
       const repaint = () => {

@@ -7,7 +7,7 @@
 (() => {
   const PLAYER = 'paxos-playground';
   /** Markdown processors put the language on the code, on the `pre` or on a wrapper. */
-  const MARKED = `.language-paxos, .lang-paxos, .highlight-paxos, .highlight-source-paxos, .src-paxos,
+  const MARKED = `[class~=language-paxos i], .lang-paxos, .highlight-paxos, .highlight-source-paxos, .src-paxos,
     :is(pre, code, .highlight).paxos, pre[lang=paxos], [data-lang=paxos], [data-language=paxos]`;
   /** The class of an element that a highlighter puts around a block. */
   const WRAPPER = /highlight|code|language-|chroma|(^| )frame( |$)/i;
@@ -47,6 +47,7 @@
   const deadlines = new WeakMap();
   let isRequested = false;
   let isScheduled = false;
+  let isPrinting = false;
 
   /**
    * Returns the `pre` of each block. Of two in a wrapper, the first has the line numbers or a caption.
@@ -193,7 +194,10 @@
     fence.markup = markup;
     const parts = partsOf(block);
     if (fence.player.nextElementSibling !== parts[0]) parts[0].before(fence.player);
-    hide(fence, fence.isReady ? parts : []);
+    // On paper, a script says more than one frame of its run. The id of a scenario does not.
+    const printsScript = isPrinting && script.includes('\n');
+    fence.player.style.display = printsScript ? 'none' : 'block';
+    hide(fence, fence.isReady && !printsScript ? parts : []);
   }
 
   function update() {
@@ -229,6 +233,12 @@
     const changes = { subtree: true, childList: true, characterData: true };
     const attributeFilter = ['class', 'data-lang', 'data-language'];
     new MutationObserver(schedule).observe(document, { ...changes, attributeFilter });
+    for (const name of ['beforeprint', 'afterprint']) {
+      window.addEventListener(name, () => {
+        isPrinting = name === 'beforeprint';
+        update();
+      });
+    }
     customElements.whenDefined(PLAYER).then(update);
     update();
   }

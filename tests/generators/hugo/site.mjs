@@ -14,4 +14,10 @@ export async function visit(page) {
   const [script, id] = await players(page, 2);
   await plays(script, SECOND);
   await plays(id, BUILT_IN);
+
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  await page.locator('pre:visible', { hasText: 'Q accept' }).waitFor();
+  await script.waitFor({ state: 'hidden' });
+  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+  await plays(script, SECOND);
 }

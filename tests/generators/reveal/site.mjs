@@ -31,6 +31,9 @@ export async function visit(page) {
   await hasTheme(first, 'dark');
   await slideFits(page);
   assert.equal(await second.locator('iframe').count(), 0, 'a distant slide loads nothing');
+  await first.frameLocator('iframe').getByRole('button', { name: 'Table' }).click();
+  await page.keyboard.press('PageDown');
+  await page.waitForFunction(() => window.Reveal.getIndices().h === 1);
   await page.evaluate(() => window.Reveal.slide(4));
   await slideFits(page);
   await plays(second, SECOND);

@@ -107,6 +107,27 @@ fn a_figure_waits_in_a_hidden_tab_and_follows_any_theme_switch() {
 }
 
 #[test]
+fn a_figure_is_readable_on_a_dark_page_that_colors_only_its_paragraphs() {
+    browser_test(async |page| {
+        let figure = figure(&page).await;
+        let style = "<style>.night { background: #111 } .night p { color: #eee }</style>";
+        let _blog = visit(&page, &format!("{style}{figure}")).await;
+        let color = "getComputedStyle(part('.narration')).color";
+        wait_for(
+            &page,
+            &format!("part('.drawn') && {color} === 'rgb(0, 0, 0)'"),
+        )
+        .await;
+        act(&page, "document.body.className = 'night'").await;
+        wait_for(
+            &page,
+            &format!("part('.dark') && {color} === 'rgb(232, 230, 223)'"),
+        )
+        .await;
+    });
+}
+
+#[test]
 fn a_figure_fits_its_slide() {
     browser_test(async |page| {
         let figure = figure(&page).await;

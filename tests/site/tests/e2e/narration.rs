@@ -101,6 +101,9 @@ fn keys_handled_by_a_figure_do_not_reach_the_host_page() {
         }
         assert_ne!(caption(&page).await, first);
         assert_eq!(page.eval::<Vec<String>>("return keys").await, ["s", "s"]);
+        // A presenter's clicker sends PageDown.
+        page.press_key("\u{e00f}").await;
+        assert_eq!(page.eval::<String>("return keys[2]").await, "PageDown");
     });
 }
 

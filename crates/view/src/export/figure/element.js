@@ -58,19 +58,18 @@ class PaxosFigure extends HTMLElement {
   #layout;
   /** @type {AbortController | undefined} Set while the figure is near the viewport. */
   #near;
-  /** @type {(IntersectionObserver | ResizeObserver)[]} */
+  /** @type {{ disconnect(): void }[]} */
   #observers = [];
   #resume = () => this.#player.resume();
+  /** The page may animate its switch. */
+  #onThemeSwitch = () => [0, 600].forEach(delay => this.#near && setTimeout(() => this.#matchTheme(), delay));
 
   constructor() {
     super();
     this.#root.innerHTML = MARKUP;
     this.#player = new Player(this.#find, caption => followListing(this.parentElement, caption));
-    // The probe inherits the page's color, so it sees every theme switch. The background may change more slowly.
-    this.#find('.probe').addEventListener('transitionend', () => {
-      this.#matchTheme();
-      setTimeout(() => this.#matchTheme(), 600);
-    });
+    // The probe inherits the page's color, so it sees every switch of that.
+    this.#find('.probe').addEventListener('transitionend', this.#onThemeSwitch);
     this.#find('.try').onclick = () => this.#goLive();
     this.#find('.leave').onclick = () => {
       this.#endLive();
@@ -89,8 +88,11 @@ class PaxosFigure extends HTMLElement {
     });
     // A change of size within the callback would be reported as an error.
     const resized = new ResizeObserver(() => requestAnimationFrame(() => this.#draw()));
-    this.#observers = [near, seen, resized];
-    for (const observer of this.#observers) observer.observe(this);
+    for (const observer of [near, seen, resized]) observer.observe(this);
+    // Some switches change only the background.
+    const switched = new MutationObserver(this.#onThemeSwitch);
+    for (const node of [document.documentElement, document.body]) switched.observe(node, { attributes: true });
+    this.#observers = [near, seen, resized, switched];
     document.addEventListener('visibilitychange', this.#resume);
     const fill = () => this.#find('.box').classList.toggle('alone', fillPage(this.parentElement ?? this));
     if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', fill, { once: true });
@@ -161,11 +163,11 @@ class PaxosFigure extends HTMLElement {
     const [section, svg, { clientWidth }] = ['section', '.stage svg', '.box'].map(this.#find);
     const index = clientWidth > PHONE ? 0 : 1;
     const layout = this.#player.drawing?.layouts[index];
-    if (!layout || !clientWidth) return;
+    if (!clientWidth) return;
     const room = roomFor(this);
     if (room !== undefined) section.style.setProperty('--room', `${room}px`);
     this.#find('.box').classList.toggle('tight', room !== undefined);
-    if (layout === this.#layout) return;
+    if (!layout || layout === this.#layout) return;
     this.#layout = layout;
     const [width, height] = String(this.dataset.size)
       .split(' ')
@@ -179,9 +181,10 @@ class PaxosFigure extends HTMLElement {
   #matchTheme() {
     const { drawing } = this.#player;
     if (!drawing) return;
-    const [{ isDark, paper }, box] = [themeOf(this), this.#find('.box')];
+    const [{ isDark, paper, ink }, box] = [themeOf(this), this.#find('.box')];
     box.classList.toggle('dark', isDark);
     box.style.setProperty('--paper', paper);
+    box.style.setProperty('--ink', ink);
     setStyles(this.#root, [drawing.light, isDark ? drawing.dark : '', STYLE]);
   }
 

@@ -56,10 +56,12 @@ export class Player {
     };
     find('input').oninput = () => this.#command(Number(find('input').value));
     find('.turn').onclick = () => this.#showTable((this.#prefersTable = !section.classList.contains('turned')));
-    // Books and slide decks turn the page on the keys that operate these controls.
+    // Books and slide decks turn the page on the keys that operate these controls. A presenter's clicker sends
+    // PageUp and PageDown, which stay theirs.
     section.onkeyup = section.onkeydown = (/** @type {KeyboardEvent} */ event) => {
       if (event.altKey || event.metaKey) return;
-      if (/^(Arrow|Page|Home|End|Enter| )/.test(event.key)) event.stopPropagation();
+      if (/^(Arrow|Home|End|Enter| )/.test(event.key)) event.stopPropagation();
+      if (event.key.startsWith('Page')) find('input').blur();
       if (event.type === 'keyup' || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
       event.preventDefault();
       if (event.key === 'ArrowLeft') this.#backward();

@@ -16,20 +16,27 @@ function channels(color) {
   return probe.getImageData(0, 0, 1, 1).data;
 }
 
+/** @param {string} color */
+function isLight(color) {
+  const [red, green, blue] = channels(color);
+  return red * 0.3 + green * 0.6 + blue * 0.1 > 135;
+}
+
 /**
- * A page with light text is dark, whatever the system prefers. `paper` is the color behind the element.
+ * A page with light text is dark, whatever the system prefers. `paper` is the color behind the element. A dark page
+ * that colors only its paragraphs leaves the element with dark text, so that it needs an `ink` of its own.
  * @param {Element} element
  */
 export function themeOf(element) {
-  const [red, green, blue] = channels(getComputedStyle(element).color);
-  const isDark = red * 0.3 + green * 0.6 + blue * 0.1 > 135;
+  const hasLightText = isLight(getComputedStyle(element).color);
   /** @type {any} */
   let around = element;
   for (; around; around = around.assignedSlot ?? around.parentElement ?? around.getRootNode().host) {
     const paper = getComputedStyle(around).backgroundColor;
-    if (channels(paper)[3] > 250) return { isDark, paper };
+    const isDark = hasLightText || !isLight(paper);
+    if (channels(paper)[3] > 250) return { isDark, paper, ink: isDark && !hasLightText ? '#e8e6df' : '' };
   }
-  return { isDark, paper: 'Canvas' };
+  return { isDark: hasLightText, paper: 'Canvas', ink: '' };
 }
 
 /**
