@@ -16,7 +16,7 @@ const BUDGETS = [
   ['the JavaScript engine, loaded with a program', 300_000, /^(quickjs\.wasm|program-engine\.js)$/],
   ['the code editor with the engine', 500_000, /^(code\.(js|css)|code-worker\.js|quickjs\.wasm)$/],
   ['the editor, until its first verdict', 1_735_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/],
-  ['the embed script and preview', 8_200, /^(embed\.js|preview\.svg)$/],
+  ['the embed script and preview', 8_000, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],
 ];
