@@ -202,6 +202,8 @@
 
   function update() {
     const blocks = findBlocks();
+    // A translated script would no longer compile.
+    for (const block of blocks) if (fences.has(block) || !awaitsHydration(block)) block.setAttribute('translate', 'no');
     const Player = customElements.get(PLAYER);
     if (!Player) {
       // An element needs this too: a script tag beside it does not run if the page inserts both as HTML.

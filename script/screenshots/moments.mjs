@@ -109,6 +109,13 @@ async function asText(/** @type {Visit} */ visit) {
   await visit.play(4_400);
 }
 
+/** @type {(scenario: object) => (visit: any) => Promise<void>} */
+const figure = scenario => async visit => {
+  await visit.post(await visit.exported(scenario, 'html'));
+  await visit.page.getByRole('button', { name: 'Pause' }).waitFor();
+  await visit.wait(1_500);
+};
+
 /** @type {[name: string, screens: (Screen | `${Screen}-dark`)[], reach: (visit: Visit) => Promise<void>][]} */
 const TABLE = [
   ['front', ['desktop', 'phone-dark'], visit => visit.open()],
@@ -124,11 +131,11 @@ const TABLE = [
   ['live-cluster', ['desktop', 'phone-dark'], liveCluster],
   ['editor', ['desktop-dark', 'phone'], editor],
   ['editor-code', ['phone'], editorVerdict],
-  ['figure', ['column', 'phone-dark'], async visit => visit.post(await visit.exported(FIVE_ACCEPTORS, 'html'))],
+  ['figure', ['column', 'phone-dark'], figure(FIVE_ACCEPTORS)],
   ['embed', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(FIVE_ACCEPTORS))],
   ['embed-seven', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(withAcceptors('F G')))],
   ['embed-nine', ['phone'], async visit => visit.play(3_000, await visit.embed(withAcceptors('F G H I')))],
-  ['figure-servers', ['column-dark'], async visit => visit.post(await visit.exported(FIVE_SERVERS, 'html'))],
+  ['figure-servers', ['column-dark'], figure(FIVE_SERVERS)],
   ['diagram', ['column'], diagram],
   ['editor-paxos', ['desktop'], editorRun],
   ['embed-full', ['column-dark'], async visit => visit.play(3_000, await visit.embed(FIVE_SERVERS, 'controls="full"'))],
