@@ -117,15 +117,9 @@ fn sessions_keep_their_text_rounds_and_table_and_can_be_saved_again() {
 fn without_tags(html: &str) -> String {
     let texts = html.split('<').filter_map(|piece| piece.split_once('>'));
     let text: String = texts.map(|(_tag, text)| text).collect();
-    let entities = [
-        ("&lt;", "<"),
-        ("&gt;", ">"),
-        ("&quot;", "\""),
-        ("&#123;", "{"),
-        ("&amp;", "&"),
-    ];
-    let decode = |text: String, (entity, sign)| text.replace(entity, sign);
-    entities.into_iter().fold(text, decode)
+    let element = format!("<p>{text}</p>");
+    let decoded = roxmltree::Document::parse(&element).unwrap();
+    decoded.root_element().text().unwrap().to_owned()
 }
 
 /// Compares the exported figure and scenario of a file with the recorded title, captions and fields.
