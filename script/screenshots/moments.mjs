@@ -36,6 +36,8 @@ const FIVE_SERVERS = {
   script: proposals('S1', 'S5'),
 };
 
+const LOG = { ...FIVE_SERVERS, protocol: 'multi-paxos' };
+
 /** @type {(id: string, steps: number) => (visit: Visit) => Promise<void>} */
 const lesson = (id, steps) => async visit => {
   await visit.enter('Play lesson');
@@ -105,6 +107,8 @@ const chart = (scenario, view) => async visit => {
 
 async function chartInPage(/** @type {Visit} */ visit) {
   await asText(visit);
+  const isInMenu = (await visit.page.getByRole('button', { name: 'Diagram' }).count()) === 0;
+  if (isInMenu) await visit.click('More');
   await visit.click('Diagram');
   await visit.until(visit.page.locator('paxos-diagram svg').last(), 50);
 }
@@ -151,7 +155,7 @@ const TABLE = [
   ['diagram', ['column'], diagram],
   ['lanes', ['column', 'phone-dark'], chart(FIVE_ACCEPTORS, 'lanes')],
   ['sequence', ['column-dark', 'phone'], chart(FIVE_ACCEPTORS, 'sequence')],
-  ['log', ['column', 'phone'], chart(FIVE_SERVERS, 'log')],
+  ['log', ['column', 'phone'], chart(LOG, 'log')],
   ['diagram-panel', ['desktop', 'phone'], chartInPage],
   ['editor-paxos', ['desktop'], editorRun],
   ['embed-full', ['column-dark'], async visit => visit.play(3_000, await visit.embed(FIVE_SERVERS, 'controls="full"'))],

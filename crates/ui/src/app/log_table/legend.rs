@@ -28,7 +28,9 @@ pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
 /// Draws the button in a sandbox that has a run or a script. Elsewhere, the one in the menu or the embed's bar is enough.
 fn diagram_switch(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let is_open = page.shows_diagram();
-    let has_run = is_open || page.panels.text || !page.forecast().legend.is_empty();
+    let has_commands = page.scenario().commands().next().is_some();
+    let has_run =
+        is_open || page.panels.text || has_commands || page.session.borrow().run().is_touched();
     if page.embed.is_some() || !page.is_sandbox() || !has_run {
         return None;
     }

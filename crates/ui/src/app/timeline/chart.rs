@@ -1,6 +1,8 @@
 //! A *chart*: the view `sequence`, `lanes` or `log` of the shown run. `www/diagram.js` is loaded on demand and defines
 //! the element that shows it.
 
+use std::sync::LazyLock;
+
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, Event};
@@ -18,11 +20,11 @@ pub const CHART_EVENT: &str = "paxos:diagram";
 
 /// Returns the view that the URL or else the run's author has chosen.
 pub fn chosen_view(run: &Run) -> Option<View> {
-    let parameters = parameters();
-    let in_url = parameters.iter().find(|(name, _)| name == "view");
-    in_url
-        .and_then(|(_, name)| View::named(name))
-        .or_else(|| run.view())
+    static IN_URL: LazyLock<Option<View>> = LazyLock::new(|| {
+        let (_, name) = parameters().into_iter().find(|(name, _)| name == "view")?;
+        View::named(&name)
+    });
+    IN_URL.or_else(|| run.view())
 }
 
 pub fn chart(playback: &Playback, view: View) -> Html {
