@@ -147,9 +147,10 @@ class PaxosDiagram extends HTMLElement {
     if (top < own.top + 50 || bottom > own.bottom - 30) this.scrollBy(0, bottom - own.top - own.height * 0.6);
   }
 
-  #seek(/** @type {Part | undefined} */ part) {
+  /** Seeks to the step that draws a part, or to just `before` it. */
+  #seek(/** @type {Part | undefined} */ part, before = false) {
     const [, events = 0, time = 0] = part ?? [];
-    window.dispatchEvent(new CustomEvent('paxos:diagram', { detail: { events, time } }));
+    window.dispatchEvent(new CustomEvent('paxos:diagram', { detail: { events, time, before } }));
   }
 
   #seekNear(/** @type {MouseEvent} */ { clientX: x, clientY: y }) {
@@ -171,10 +172,8 @@ class PaxosDiagram extends HTMLElement {
     const parts = this.#drawn.map(({ part }) => part).sort((one, other) => one[1] - other[1]);
     const next = parts.find(([, from]) => from > this.#at);
     if (event.key === 'ArrowRight' && next) this.#seek(next);
-    if (event.key !== 'ArrowLeft') return;
-    // A seek ends after its whole step, so the latest part may be a few events back.
-    const past = parts.filter(([, from]) => from <= this.#at);
-    this.#seek(past.filter(([, , time]) => time < (past.at(-1)?.[2] ?? 0)).pop());
+    const latest = parts.filter(([, from]) => from <= this.#at).pop();
+    if (event.key === 'ArrowLeft') this.#seek(latest, true);
   }
 }
 

@@ -21,7 +21,7 @@ const HELLO: &str = include_str!("../text_scripts/hello.paxos");
 const FAULTS: &str = include_str!("../text_scripts/faults.paxos");
 const GAP: &str = include_str!("../text_scripts/gap.paxos");
 
-fn script(text: &str) -> Played {
+pub fn script(text: &str) -> Played {
     let played = Played::of(Scenario::parse(text).unwrap()).unwrap();
     played.authored(Authoring::of_script(text))
 }
@@ -35,11 +35,11 @@ fn export(played: &Played, target: Target, view: View, width: f64) -> Result<Str
     Ok(files[0].text.clone())
 }
 
-fn svg(played: &Played, view: View, width: f64) -> Result<String, ExportError> {
+pub fn svg(played: &Played, view: View, width: f64) -> Result<String, ExportError> {
     export(played, Target::Format(Format::Svg), view, width)
 }
 
-fn text(played: &Played, view: View) -> String {
+pub fn text(played: &Played, view: View) -> String {
     export(played, Target::Text, view, 680.0).unwrap()
 }
 
@@ -137,15 +137,15 @@ fn lanes_show_the_adoption_the_quorum_and_the_notes() {
             .contains("wire thread")
     );
     expect![[r#"
-        [1]  P proposes Hello  P sends Hello [2]  A crashes and loses its vote [3]  A restarts
-        A    promise 1.P       vote 1.P: Hello *  down                              up
+        [1]  P proposes Hello  P sends Hello [2]  A crashes and loses its vote  L learns Hello [3]
+        A    promise 1.P       vote 1.P: Hello *  down
         B    promise 1.P       vote 1.P: Hello *
         C    promise 1.P       × lost
 
-             Q proposes World [4]  Q sends World [5]
-        A    promise 1.Q           vote 1.Q: World *
-        B    × lost                vote 1.Q: World *
-        C    promise 1.Q           vote 1.Q: World
+             A restarts  Q proposes World [4]  Q sends World [5]
+        A    up          promise 1.Q           vote 1.Q: World *
+        B                × lost                vote 1.Q: World *
+        C                promise 1.Q           vote 1.Q: World
         * Hello is chosen
         * World is also chosen
         Two values are chosen: “Hello” and “World”
@@ -226,7 +226,7 @@ fn a_sequence_shows_a_change_of_leader() {
         @ - - o     |  Accepted(1.S1, slot 3, c)
         X     |     |  S1 crashes
         :     |     +  S3 proposes d
-        :     <-----@  Prepare(2.S3)
+        :     <-----@  Prepare(2.S3, from slot 2)
         :     o - - >  Promise(2.S3), voted (1.S1, slot 3, c)
         :     |     @  Promise(2.S3), nothing to report
         :     |     +  S3 leads
@@ -325,7 +325,7 @@ fn trimmed_lanes_head_a_column_with_what_it_shows() {
             "P sends tea",
             "Q proposes coffee",
             "Q adopts tea instead of coffee",
-            "P’s Accept, later",
+            "tea was chosen by A, B",
         ]
     "#]]
     .assert_debug_eq(&headings);
@@ -343,10 +343,10 @@ fn a_trimmed_run_keeps_what_explains_its_start() {
         .clone()
         .part(arrivals[arrivals.len() - 2]..=Millis(9000));
     expect![[r#"
-           Earlier votes  Earlier promises  P’s Accept, later
-        A  vote 1.P: x
-        B                 promise 1.Q
-        C                 promise 1.Q       reject 1.P < 1.Q
+           x was chosen by A, B  Earlier votes  Earlier promises  P’s Accept, later
+        A                          vote 1.P: x
+        B                                         promise 1.Q
+        C                                         promise 1.Q       reject 1.P < 1.Q
         An acceptor's promise has decreased
         Broken rule: Acceptors forget everything in a crash.
     "#]]
@@ -362,7 +362,7 @@ fn lanes_mark_lost_promises_and_name_unusual_quorums() {
            P proposes x
         A  promise 1.P
         B  promise 1.P, lost
-        C  promise 1.P
+        C  promise 1.P, not received
         Nothing is chosen yet
         A quorum is 3 in phase 1 and 1 in phase 2.
     "#]]

@@ -5,6 +5,7 @@
 //! them like code. `script/validate-exports` feeds exported files to the real tools, such as Mermaid and TLC.
 
 mod animation;
+mod chart_reasons;
 mod charts;
 mod diagram;
 mod figure;

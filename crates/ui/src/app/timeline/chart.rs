@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, Event};
 use yew::prelude::*;
 
-use crate::app::browser::dom::{number, parameters};
+use crate::app::browser::dom::{get, number, parameters};
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, Page, Playback, TimeAction};
 use crate::history::Run;
@@ -52,4 +52,7 @@ pub fn answer_chart(page: &Page, dispatch: &Dispatch, event: &Event) {
         Some(index) => TimeAction::SeekEvent(index),
         None => TimeAction::Seek(Millis(0)),
     }));
+    if get(&detail, "before").is_truthy() {
+        dispatch.dispatch(Action::Time(TimeAction::StepBack));
+    }
 }

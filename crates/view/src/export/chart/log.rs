@@ -45,12 +45,19 @@ impl<'a, P: Described> Log<'a, P> {
             last: Table::default(),
         };
         log.last = log.table(source.cluster, source.events.len());
-        // Leave out the empty slot for the next command.
-        let count = log.last.columns.len();
-        let is_empty = |row: &Row| row.cells.last().is_none_or(|it| it.mark == Mark::Empty);
-        if count > 1 && log.last.rows.iter().all(is_empty) {
-            log.last = slots(&log.last, &log.last, &log.last.columns[..count - 1]);
-        }
+        // Leave out the empty slots at the end.
+        let is_used = |&index: &usize| {
+            log.last
+                .rows
+                .iter()
+                .any(|row| row.cells[index].mark != Mark::Empty)
+        };
+        let count = (0..log.last.columns.len()).rfind(is_used).unwrap_or(0) + 1;
+        log.last = slots(
+            &log.last,
+            &log.last,
+            log.last.columns.get(..count).unwrap_or_default(),
+        );
         Some(log)
     }
 

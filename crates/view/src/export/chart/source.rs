@@ -1,6 +1,6 @@
 //! The part of a run that a diagram shows, and the sentences that the views share.
 
-use crate::base::{Ballot, ProcessId, Vote};
+use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
 use crate::export::film::{Script, broken_rules, unusual_quorums};
 use crate::export::names::visible;
 use crate::export::transcript::is_ignored;
@@ -170,6 +170,13 @@ impl<'a, P: Described> Source<'a, P> {
             Some(true) => (format!("◆ {value} is chosen again{place}"), Tone::Chosen),
             Some(false) => (format!("✗ {value} is also chosen{place}"), Tone::Violation),
         }
+    }
+
+    /// Describes a choice that is trimmed off.
+    pub fn earlier_choice(&self, vote: Vote, voters: &ProcessSet) -> String {
+        let names = Vec::from_iter(voters.iter().map(|id| self.name(id)));
+        let value = self.names.value_text(vote.value);
+        format!("◆ {value} was chosen by {}", names.join(", "))
     }
 
     /// Describes a crash, and what it erases.

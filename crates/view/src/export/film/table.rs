@@ -209,7 +209,7 @@ impl Grid {
     /// Draws the name of a row's acceptor, in gray if it has crashed. A row with room says that in a word too.
     fn row_name(&self, row: &Row, setup: &Setup, at: Point, height: f64) -> Element {
         // A long name is not bold, so that more of it fits.
-        let text = short_name(&setup.spec(row.id).name, self.names.max(NAME_WIDTHS.1));
+        let text = shortened(&setup.spec(row.id).name, self.names.max(NAME_WIDTHS.1));
         let is_bold = bold_width(&text, FONT_SIZE) <= self.names - 4.0;
         let (class, role) = match row.is_up {
             true => (class_if(is_bold, "who"), row.is_leader.then_some("leader")),
@@ -241,12 +241,21 @@ fn summary(column: &Column, Area { at, w, h }: Area) -> Element {
             y: at.y + h - 10.0,
             ..at
         },
-        fit(&column.summary, 2.0 * w + 9.0),
+        fit_command(&column.summary, 2.0 * w + 9.0),
     );
     line(&["note", tone_class(column.tone)], at, FONT_SIZE, &text)
 }
 
 /// Shortens a regular text to `room` pixels.
+/// Shortens a text in the middle if there is room for both of its ends.
+fn fit_command(text: &str, room: f64) -> String {
+    const BOTH_ENDS: f64 = 120.0;
+    match room >= BOTH_ENDS {
+        true => shortened(text, room),
+        false => fit(text, room),
+    }
+}
+
 fn fit(text: &str, room: f64) -> String {
     // `fitting` measures bold text, which is 1.15 times as wide.
     fitting(text, FONT_SIZE / 1.15, room)
@@ -323,8 +332,8 @@ pub fn final_table<P: Described>(
     Some((parts.concat(), 2.0 * h))
 }
 
-/// Shortens a name until it fits in `room` pixels.
-fn short_name(name: &str, room: f64) -> String {
+/// Shortens a text until it fits in `room` pixels. Similar names and commands often differ only at the end, so that stays.
+fn shortened(name: &str, room: f64) -> String {
     let mut shorter = (3..=name.chars().count().max(3))
         .rev()
         .map(|length| shorten_name(name, length));
@@ -391,7 +400,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
         Mark::Framed => ["slot", hue, "framed"],
         Mark::Wrong => ["slot", "bad", "framed conflict"],
     };
-    let text = fit(&cell.text, 2.0 * w - 2.0);
+    let text = fit_command(&cell.text, 2.0 * w - 2.0);
     let class = if cell.mark == Mark::Filled {
         "inverse"
     } else {

@@ -112,7 +112,14 @@ impl Described for Any {
             (Kind::Nack, Some(promised)) => {
                 format!("Nack({ballot}), promised {}", names.ballot_text(promised))
             }
-            _ => phrase![names.message(message)].to_string(),
+            _ => match *message {
+                AnyMessage::Multi(Message::Prepare {
+                    from: from @ 2.., ..
+                }) => {
+                    format!("Prepare({ballot}, from slot {from})")
+                }
+                _ => phrase![names.message(message)].to_string(),
+            },
         };
         Some(Arrow { label, reports })
     }

@@ -25,10 +25,41 @@ struct Attempt {
     opening: Option<String>,
     /// The votes that were reported to it, with their lanes.
     reports: Vec<(usize, Vote)>,
-    /// The lane and column of each promise, and what to add to its cell, until the proposer has counted it.
-    uncounted: Vec<(usize, usize, &'static str)>,
+    /// The promises that the proposer has not counted.
+    uncounted: Vec<Promise>,
+    /// Whether the proposer has sent its proposal, so that it waits for no promise.
+    has_proposed: bool,
     /// The vote that decides its proposal, and the number of events up to that, until it has a column.
     adoption: Option<(Adoption, usize)>,
+}
+
+/// A promise that its proposer has not counted.
+struct Promise {
+    lane: usize,
+    /// Its column, unless it is trimmed off.
+    column: Option<usize>,
+    has_vote: bool,
+    fate: Fate,
+}
+
+#[derive(Clone, Copy)]
+enum Fate {
+    InFlight,
+    Lost,
+    Ignored,
+}
+
+impl Promise {
+    /// Returns what to add to its cell. Without that, the proposer would seem to ignore a vote, or to wait or retry for
+    /// no reason.
+    fn remark(&self, has_proposed: bool) -> &'static str {
+        match self.fate {
+            Fate::Lost => ", lost",
+            Fate::InFlight if !has_proposed => ", not received",
+            _ if self.has_vote => ", not counted",
+            _ => "",
+        }
+    }
 }
 
 struct Builder<'a, P: Described> {
@@ -44,6 +75,10 @@ struct Builder<'a, P: Described> {
     votes: Vec<(Vote, usize, usize)>,
     /// What each lane has stored at the start of a trimmed run.
     earlier: Vec<Earlier>,
+    /// The description of the first choice, if that is trimmed off.
+    earlier_choice: Option<String>,
+    /// What the latest step says that has no cell, such as that a learner learns a value.
+    said: Option<String>,
     /// For each lane, the number of columns up to its last cell.
     seen: Vec<usize>,
     /// The number of columns that take no more cells.
@@ -68,6 +103,8 @@ impl Lanes {
             },
             seen: vec![0; acceptors.len()],
             earlier: vec![(None, None); acceptors.len()],
+            earlier_choice: None,
+            said: None,
             acceptors,
             requests: Vec::new(),
             answered: Vec::new(),
@@ -92,12 +129,15 @@ impl Lanes {
                 let column = builder.open(events, None, None);
                 builder.add_adoption(attempt, column);
             }
-            // Otherwise the proposer would seem to ignore a vote, or to retry for no reason.
-            for &(lane, column, remark) in &builder.attempts[attempt].uncounted {
-                let cells = builder.lanes.columns[column].cells.iter_mut();
+            let attempt = &builder.attempts[attempt];
+            for promise in &attempt.uncounted {
+                let cells = promise
+                    .column
+                    .map(|it| &mut builder.lanes.columns[it].cells);
+                let cells = cells.into_iter().flatten();
                 cells
-                    .filter(|cell| cell.lane == lane)
-                    .for_each(|cell| cell.text += remark);
+                    .filter(|cell| cell.lane == promise.lane)
+                    .for_each(|cell| cell.text += promise.remark(attempt.has_proposed));
             }
         }
         builder.lanes
@@ -152,7 +192,11 @@ impl<'a, P: Described> Builder<'a, P> {
     fn record(&mut self, index: usize) {
         let (source, events) = (self.source, index + 1);
         match &source.events[index].fact {
+            Fact::Sent(envelope) => _ = self.send(envelope),
             Fact::Delivered(envelope) => _ = self.deliver(index, envelope),
+            Fact::Lost { envelope, .. } if P::style_of(source.setup, envelope).is_answer => {
+                self.set_fate(envelope, Fate::Lost);
+            }
             Fact::Step { process, step } => {
                 if let Some(gist) = P::gist(&source.names, *process, step) {
                     self.step(index, *process, gist);
@@ -168,11 +212,22 @@ impl<'a, P: Described> Builder<'a, P> {
                     promise.take_if(|_| stored.lost_promise().is_some());
                 }
             }
+            Fact::Chosen {
+                vote,
+                voted_by,
+                before: None,
+                ..
+            } if index < source.start => {
+                self.earlier_choice = Some(source.earlier_choice(*vote, voted_by));
+            }
             _ if index < source.start => {}
-            Fact::Lost { envelope, why } => match P::style_of(source.setup, envelope).is_answer {
-                true => _ = self.lose_reply(envelope),
-                false => _ = self.lose_request(events, envelope, *why),
-            },
+            Fact::Lost { envelope, why } => _ = self.lose_request(events, envelope, *why),
+            // Only acceptors have lanes, so a learner's mistake needs a column of its own.
+            Fact::Violated { .. } => {
+                if let Some(text) = self.said.take() {
+                    self.open(events, Some((format!("✗ {text}"), RED)), None);
+                }
+            }
             Fact::Chosen {
                 vote,
                 voted_by,
@@ -195,13 +250,22 @@ impl<'a, P: Described> Builder<'a, P> {
         }
     }
 
+    /// Takes note of the end of a proposer's phase 1.
+    fn send(&mut self, envelope: &Envelope<P::Message>) -> Option<()> {
+        let (ballot, value) = P::subject(&envelope.message);
+        let attempt = self.attempt(envelope.from, ballot?)?;
+        value.map(|_| self.attempts[attempt].has_proposed = true)
+    }
+
     /// Takes note of the promises that a proposer counts.
     fn deliver(&mut self, index: usize, envelope: &'a Envelope<P::Message>) -> Option<()> {
         let source = self.source;
         self.delivered = Some(envelope);
-        let lane = self
-            .lane(envelope.from)
-            .filter(|_| !source.is_ignored(index))?;
+        self.said = None;
+        if source.is_ignored(index) {
+            return self.set_fate(envelope, Fate::Ignored);
+        }
+        let lane = self.lane(envelope.from)?;
         let arrow = P::arrow(&source.names, source.cluster, envelope)?;
         // Under a broken rule, a proposer also counts the promises for its older ballots.
         let attempt = self
@@ -213,7 +277,7 @@ impl<'a, P: Described> Builder<'a, P> {
             .extend(arrow.reports.iter().map(|&(_, vote)| (lane, vote)));
         let message = &envelope.message;
         if message.kind().is_first_phase() && P::subject(message).0 == Some(attempt.ballot) {
-            attempt.uncounted.retain(|it| it.0 != lane);
+            attempt.uncounted.retain(|it| it.lane != lane);
         }
         Some(())
     }
@@ -223,6 +287,9 @@ impl<'a, P: Described> Builder<'a, P> {
         let (source, earlier) = (self.source, std::mem::take(&mut self.earlier));
         let heading = |text: &str| Some((text.to_owned(), SOFT));
         let [mut votes, mut promises] = [None; 2];
+        if let Some(text) = self.earlier_choice.take() {
+            self.open(0, Some((text, color_of(Tone::Chosen))), None);
+        }
         for (lane, vote) in earlier
             .iter()
             .enumerate()
@@ -243,6 +310,9 @@ impl<'a, P: Described> Builder<'a, P> {
         {
             let column =
                 *promises.get_or_insert_with(|| self.open(0, heading("Earlier promises"), None));
+            if let Some(promise) = self.uncounted(proposer, ballot, lane) {
+                promise.column = Some(column);
+            }
             let text = source.with_ballot("promise", ballot);
             self.add_cell(
                 column,
@@ -262,6 +332,7 @@ impl<'a, P: Described> Builder<'a, P> {
                     opening: Some(source.start_of(index, id, value.as_deref())),
                     reports: Vec::new(),
                     uncounted: Vec::new(),
+                    has_proposed: false,
                     adoption: None,
                 });
                 return None;
@@ -282,14 +353,18 @@ impl<'a, P: Described> Builder<'a, P> {
                     Look::Dashed,
                 )
             }
-            Gist::IgnoresReply | Gist::Says(..) => return None,
+            Gist::Says(text, _) => return self.said.replace(text).map(drop),
+            Gist::IgnoresReply => return None,
         };
         let (lane, envelope) = (self.lane(id)?, self.delivered?);
         let request = (envelope.from, ballot, P::subject(&envelope.message).1);
         if index < source.start {
             match gist {
                 Gist::Votes(vote) => self.earlier[lane] = (Some(vote), None),
-                Gist::Promises(_) => self.earlier[lane].1 = Some((ballot, envelope.from)),
+                Gist::Promises(_) => {
+                    self.earlier[lane].1 = Some((ballot, envelope.from));
+                    self.promise(request, lane, None, self.earlier[lane].0.is_some());
+                }
                 _ => {}
             }
             return self.skip(request);
@@ -301,13 +376,8 @@ impl<'a, P: Described> Builder<'a, P> {
                 source.color_of_vote(vote)
             }
             Gist::Promises(_) => {
-                let has_voted = self.votes.iter().any(|vote| vote.1 == lane);
-                let remark = if has_voted { ", not counted" } else { "" };
-                if let Some(attempt) = self.attempt(envelope.from, ballot) {
-                    self.attempts[attempt]
-                        .uncounted
-                        .push((lane, column, remark));
-                }
+                let has_vote = self.votes.iter().any(|vote| vote.1 == lane);
+                self.promise(request, lane, Some(column), has_vote);
                 source.color(envelope.from)
             }
             _ => SOFT,
@@ -326,15 +396,37 @@ impl<'a, P: Described> Builder<'a, P> {
         attempt.adoption.take_if(|_| value.is_some()).map(drop)
     }
 
-    /// Marks a promise that never reaches its proposer. A vote counts whether or not anyone hears of it.
-    fn lose_reply(&mut self, envelope: &Envelope<P::Message>) -> Option<()> {
+    /// Takes note of a promise, until its proposer counts it.
+    fn promise(&mut self, request: Request, lane: usize, column: Option<usize>, has_vote: bool) {
+        if let Some(attempt) = self.attempt(request.0, request.1) {
+            self.attempts[attempt].uncounted.push(Promise {
+                lane,
+                column,
+                has_vote,
+                fate: Fate::InFlight,
+            });
+        }
+    }
+
+    fn uncounted(
+        &mut self,
+        proposer: ProcessId,
+        ballot: Ballot,
+        lane: usize,
+    ) -> Option<&mut Promise> {
+        let attempt = self.attempt(proposer, ballot)?;
+        let mut promises = self.attempts[attempt].uncounted.iter_mut();
+        promises.rfind(|it| it.lane == lane)
+    }
+
+    /// Takes note of why a promise is not counted. A vote counts whether or not anyone hears of it.
+    fn set_fate(&mut self, envelope: &Envelope<P::Message>, fate: Fate) -> Option<()> {
         let message = &envelope.message;
         let lane = self
             .lane(envelope.from)
             .filter(|_| message.kind().is_first_phase() && !envelope.copy)?;
-        let attempt = self.attempt(envelope.to, P::subject(message).0?)?;
-        let mut promises = self.attempts[attempt].uncounted.iter_mut();
-        promises.rfind(|it| it.0 == lane).map(|it| it.2 = ", lost")
+        let promise = self.uncounted(envelope.to, P::subject(message).0?, lane);
+        promise.map(|it| it.fate = fate)
     }
 
     /// Marks a request that never reaches its acceptor: after the crash or cut that loses it, or else in the column of

@@ -79,6 +79,9 @@ fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize
         .process(row.id)
         .and_then(|it| it.node.multi());
     let own = node.and_then(|node| node.acceptor.as_ref()?.vote(log.slots[index].slot));
+    // A conflict is between votes, so a learned command must not hide one.
+    let has_conflict = moment.cluster.has_conflict_in(log.slots[index].slot);
+    let vote = own.filter(|_| has_conflict).unwrap_or(vote);
     let own = own.filter(|own| own.value == vote.value);
     Cell {
         mark: match state {
