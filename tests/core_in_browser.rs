@@ -11,8 +11,8 @@ use std::sync::Arc;
 
 use paxos_playground::export::{ExportFile, Format, export};
 use paxos_playground::history::Session;
-use paxos_playground::scenario::built_in;
-use support::library::{TRANSCRIPTS, run_scenario};
+use paxos_playground::scenario::{BUILT_IN, built_in};
+use support::library::digests;
 use support::play::{ALL, Play, transcript};
 use support::schedule::{DIGEST, digest};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -46,9 +46,9 @@ fn random_schedules_give_the_same_events_as_natively() {
 
 #[wasm_bindgen_test]
 fn built_in_scenarios_give_the_same_events_as_natively() {
-    for (id, expected) in TRANSCRIPTS {
+    assert_eq!(digests(), include_str!("library/digests.txt"));
+    for (id, _) in BUILT_IN {
         let scenario = built_in(id).unwrap();
-        assert_eq!(run_scenario(&scenario).0, *expected, "{id}");
         let again = paxos_playground::scenario::Scenario::parse(&scenario.to_json());
         assert_eq!(again.as_ref(), Ok(&scenario), "{id}");
     }

@@ -12,21 +12,20 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use paxos_playground::scenario::{BUILT_IN, Expected, Occasion, Scenario, When, built_in};
-use support::library::{TRANSCRIPTS, run_scenario};
+use support::library::{digests, run_scenario};
 
 #[test]
 fn every_scenario_matches_its_golden_transcript() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/library");
-    let ids = |list: &[(&'static str, &str)]| list.iter().map(|(id, _)| *id).collect::<Vec<_>>();
-    assert_eq!(ids(TRANSCRIPTS), ids(BUILT_IN));
-    for (id, _) in TRANSCRIPTS {
+    expect_file![folder.join("digests.txt")].assert_eq(&digests());
+    for (id, _) in BUILT_IN {
         let (happened, _) = run_scenario(&built_in(id).unwrap());
         expect_file![folder.join(id).with_extension("txt")].assert_eq(&happened);
     }
     let files = fs::read_dir(folder).unwrap();
     assert_eq!(
         files.count(),
-        TRANSCRIPTS.len(),
+        BUILT_IN.len() + 1,
         "a transcript has no scenario"
     );
 }

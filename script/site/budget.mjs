@@ -11,6 +11,7 @@ const BUDGETS = [
   ['a first visit', 42_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/],
   ['the app, loaded on first interaction', 1_000_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['a minimal embed, until ready', 700_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
+  ['the scenarios that are not lessons, loaded when one is needed', 25_000, /^library\.json$/],
   ['the model checker, loaded on first check', 540_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['the core module, loaded on first export or diagram', 800_000, /^(paxos_core(\.js|_bg\.wasm)|(conform|paxos_trace|trace-input|core|loader|paxos_playground)\.js)$/],
   ['trace validation, loaded with the first trace', 670_000, /^(paxos_trace(\.js|_bg\.wasm)|(conform|trace-input|loader)\.js)$/],

@@ -105,8 +105,8 @@ function artist() {
 const draw = artist();
 
 /** The built-in scenarios, in their order. */
-const [, listed] = /BUILT_IN[^]*?library!\[([^]*?),?\s*\]/.exec(source('library.rs'));
-const scenarios = JSON.parse(`[${listed}]`).map(id => {
+const [listed] = /^library! \{[^]*?^\}/m.exec(source('library.rs'));
+const scenarios = [...listed.matchAll(/^ +"([\w-]+)"$/gm)].map(([, id]) => {
   const json = source(`library/${id}.json`);
   return { json, ...JSON.parse(json) };
 });

@@ -26,7 +26,7 @@ type Known = (
     &'static [&'static str],
 );
 
-const KNOWN: [Known; 54] = [
+const KNOWN: [Known; 55] = [
     ("accept-ignores-promise", Some(("agreement", 12)), &[]),
     ("accept-keeps-promise", Some(("agreement", 17)), &[]),
     ("amnesia", Some(("agreement", 13)), &[]),
@@ -53,6 +53,7 @@ const KNOWN: [Known; 54] = [
     ("four-3-2", None, &[]),
     ("hello", None, &["Q"]),
     ("highest-ballot-wins", None, &[]),
+    ("highest-vote", None, &[]),
     ("keeps-highest-vote", None, &[]),
     ("late-and-double-promise", None, &["Q"]),
     ("late-proposer", None, &[]),

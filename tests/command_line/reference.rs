@@ -191,7 +191,7 @@ fn scenarios_are_listed_with_their_expected_outcomes() {
     let (status, out, _) = run(&["scenarios"], "");
     assert_eq!(status, 0);
     for expected in [
-        "How Paxos agrees\n  hello ",
+        "Lessons: one decision\n  hello ",
         "“Hello” chosen, agreement violated\n",
         "nothing chosen, nothing learned, no invariant violated\n",
     ] {
@@ -210,7 +210,8 @@ fn scenarios_are_listed_with_their_expected_outcomes() {
             assert_eq!(line[field], file[field]);
         }
     }
-    assert_eq!(listed[24]["group"], "Without a rule");
+    let amnesia = listed.iter().find(|line| line["id"] == "amnesia");
+    assert_eq!(amnesia.unwrap()["group"], "Without a rule");
 }
 
 #[test]

@@ -6,7 +6,7 @@ mod multi_paxos;
 mod single_decree;
 
 use paxos_playground::base::{Amnesia, ProcessId};
-use paxos_playground::scenario::{BUILT_IN, built_in};
+use paxos_playground::scenario::{BUILT_IN, COURSE, built_in};
 use paxos_playground::simulation::Command;
 
 use crate::support::library::run_scenario;
@@ -14,7 +14,13 @@ use crate::support::library::run_scenario;
 #[test]
 fn every_transcript_has_its_key_sentences_in_order() {
     let all = [single_decree::KEY_SENTENCES, multi_paxos::KEY_SENTENCES].concat();
-    assert_eq!(all.len(), BUILT_IN.len());
+    // A lesson's own file says what its run and its exercise must show.
+    for (id, _) in &BUILT_IN[COURSE.len()..] {
+        assert!(
+            all.iter().any(|it| it.0 == *id),
+            "{id} has no key sentences"
+        );
+    }
     for (id, sentences) in all {
         let (transcript, _) = run_scenario(&built_in(id).unwrap());
         let mut rest = transcript.as_str();

@@ -77,6 +77,7 @@ pub fn flights(
         viewer: None,
         key_ballot: None,
         left_behind: Vec::new(),
+        shows_only_cited: false,
         extra_rows: Default::default(),
     };
     let placement = Placement {

@@ -128,14 +128,4 @@ impl Scenario {
             .filter(|spec| spec.roles.acceptor);
         self.offers_table() && ballots.count() > 1 && acceptors.count() <= MAX_TABLE_ROWS
     }
-
-    /// Returns the indices of the lesson's notes that are about the ballot table.
-    pub(crate) fn notes_on_table(&self) -> &'static [usize] {
-        match self.id.as_str() {
-            "late-proposer" => &[5],
-            "why-promise" => &[2, 4],
-            "highest-ballot-wins" => &[4],
-            _ => &[],
-        }
-    }
 }

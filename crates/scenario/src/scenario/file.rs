@@ -130,7 +130,7 @@ fn read(text: &str, strictness: Strictness) -> Read<Scenario> {
 }
 
 /// The names of all top-level fields.
-const FIELDS: [&str; 24] = [
+const FIELDS: [&str; 25] = [
     "version",
     "id",
     "title",
@@ -152,6 +152,7 @@ const FIELDS: [&str; 24] = [
     "narration",
     "table",
     "view",
+    "lesson",
     "expect",
     "until",
     "$schema",
@@ -427,7 +428,7 @@ fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
 }
 
 fn note(field: &Field, strictness: Strictness) -> Read<Note> {
-    let note = field.object(&["at", "on", "title", "text", "about"])?;
+    let note = field.object(&["at", "on", "title", "text", "about", "show"])?;
     let when = match (note.get("at"), note.get("on")) {
         (Some(at), None) => When::At(millis(&at, strictness)?),
         (None, Some(on)) => When::On(on.word(&Occasion::NAMES)?),

@@ -24,20 +24,25 @@
 //! | `narration` | notes that are attached to events, a title, and a trimmed start and end; [`Narration::parse`] reads it | the timed `notes` apply |
 //! | `expect` | the expected outcome: `chosen`, `learned` and `violation`, where `null` means none; for Multi-Paxos also `log`, the chosen command of each slot, and `answered`, whether all client commands have replies | no invariant is violated |
 //! | `until` | the time at which the run ends, in ms | 60,000 |
+//! | `lesson` | the exercise of a built-in scenario; like a note's `show`, it has no effect in other files | none |
 //! | `$schema` | the location of `schema/scenario.schema.json`, for editors; it is never fetched | |
 
 mod authoring;
 mod ballots;
 mod changes;
+mod course;
 mod expect;
 #[doc(hidden)]
 pub mod fields;
 mod file;
 #[doc(hidden)]
+pub mod guide;
+#[doc(hidden)]
 pub mod json;
 mod layout;
 mod library;
 pub mod limits;
+mod lookup;
 mod narration;
 mod notes;
 mod placeholders;
@@ -69,13 +74,17 @@ pub use crate::simulation::Asked;
 pub use authoring::Authoring;
 #[doc(hidden)]
 pub use changes::free_name;
+pub use course::Lesson;
 pub use expect::{Expect, Expected, Missed};
 #[doc(hidden)]
 pub use layout::sine;
 pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
+pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE};
 #[doc(hidden)]
-pub use library::COURSE;
-pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
+pub use library::{COURSE, IDS};
+pub use lookup::{built_in, first};
+#[doc(hidden)]
+pub use lookup::{has_library, include_library, is_unloaded, load_library};
 pub use narration::{Anchor, EventNote, Narration, Origin};
 pub use notes::{Note, Occasion, Subject, When};
 pub use play::{Limit, Meter, PlayError, Reached};

@@ -103,6 +103,7 @@ impl<'a> Look<'a> {
             viewer: None,
             key_ballot: None,
             left_behind: Vec::new(),
+            shows_only_cited: false,
             extra_rows: Default::default(),
         };
         Active::lines(&moment, id, process)

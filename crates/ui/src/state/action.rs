@@ -274,6 +274,8 @@ pub enum LessonAction {
     FinishReading,
     /// Leaves the user's changed copy of a lesson, and shows the original lesson where the user left it.
     Resume,
+    /// Shows the original lesson at the start of its exercise.
+    Try,
 }
 
 /// An action that edits a run's notes. A number is an index into `Narration::notes`.

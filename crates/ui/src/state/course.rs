@@ -2,21 +2,10 @@
 
 use crate::goals::{GOALS, Goal};
 use crate::history::Run;
-use crate::scenario::{BUILT_IN, COURSE};
+use crate::scenario::guide::Guide;
+use crate::scenario::{COURSE, IDS};
 
 use super::{Action, Build, Dialog, DialogAction, OpenAction, Page};
-
-/// The ids of lessons, each with the id of the challenge that practices it.
-const CHALLENGES: [(&str, &str); 8] = [
-    ("hello", "one-crash"),
-    ("late-proposer", "overtake"),
-    ("proposer-dies", "completed"),
-    ("highest-ballot-wins", "divided"),
-    ("duel", "five-rounds"),
-    ("own-value-always", "no-way"),
-    ("log-gap", "no-op"),
-    ("log-lease", "two-leaders"),
-];
 
 /// A position in the course, from which to offer what comes next.
 #[derive(Clone, Copy)]
@@ -37,21 +26,26 @@ impl CoursePosition {
         if !Page::HAS_COURSE {
             return None;
         }
-        let known = BUILT_IN.iter().any(|(known, _)| *known == id);
-        let lesson = COURSE.iter().position(|lesson| lesson.id == id);
-        known.then_some(Self { lesson })
+        let index = IDS.iter().position(|known| *known == id)?;
+        let lesson = (index < COURSE.len()).then_some(index);
+        Some(Self { lesson })
+    }
+
+    /// Returns whether the built-in scenario with this id is a lesson of the course.
+    pub fn is_in_course(id: &str) -> bool {
+        Self::after(id).is_some_and(|it| it.lesson.is_some())
     }
 
     /// Returns the position after the lesson that this challenge practices, if there is one.
     pub fn after_challenge(challenge: &Goal) -> Option<Self> {
-        Self::after(CHALLENGES.iter().find(|(_, id)| *id == challenge.id)?.0)
+        let mut all = COURSE.iter().filter_map(|lesson| Self::after(lesson.id));
+        all.find(|position| position.challenge() == Some(challenge))
     }
 
     /// Returns the challenge that practices this lesson.
     pub fn challenge(self) -> Option<&'static Goal> {
-        let lesson = COURSE[self.lesson?].id;
-        let (_, id) = CHALLENGES.iter().find(|(its, _)| *its == lesson)?;
-        GOALS.iter().find(|challenge| challenge.id == *id)
+        let id = Guide::of(COURSE[self.lesson?].id)?.challenge.as_ref()?;
+        GOALS.iter().find(|challenge| challenge.id == id)
     }
 
     /// Returns the index of the next lesson, if there is one.

@@ -125,6 +125,8 @@ pub struct Notes {
     pub shown: Option<usize>,
     /// The lesson that is shown, or the original of the lesson that the user has changed.
     pub(super) bookmark: Option<Bookmark>,
+    /// The note at which the reader has started the lesson's exercise.
+    pub(super) trying: Option<usize>,
     /// Whether the editor for the run's notes is open.
     pub is_editing: bool,
     /// The note whose fields the editor shows.

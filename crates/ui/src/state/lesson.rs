@@ -103,9 +103,11 @@ impl Page {
                 _ => &asked.question.about,
             };
         }
-        let index = self
-            .shown_note(run)
-            .filter(|_| (self.follows_notes() || self.notes.is_editing) && !run.is_changed());
+        let index = self.shown_note(run).filter(|_| {
+            (self.follows_notes() || self.notes.is_editing)
+                && !run.is_changed()
+                && !self.is_trying()
+        });
         let timed_note = index.and_then(|index| run.beats().get(index));
         // The note editor can show any moment of the run, but a note highlights its subject only at the note's own
         // moment.
@@ -178,6 +180,7 @@ impl Page {
                 self.go_to_note(note);
             }
             LessonAction::Resume => self.resume_lesson(),
+            LessonAction::Try => self.start_exercise(),
             LessonAction::GoTo(note) => {
                 let (now, next) = {
                     let session = self.session.borrow();
@@ -312,7 +315,7 @@ impl Page {
 
     /// Stops playback at a note, for its reading time or until the user continues.
     pub(super) fn arrive_at_note(&mut self, note: usize) {
-        self.notes.next_stop = None;
+        (self.notes.next_stop, self.notes.trying) = (None, None);
         self.notes.shown = Some(note);
         let reading = {
             let session = self.session.borrow();

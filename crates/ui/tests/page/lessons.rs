@@ -173,8 +173,6 @@ fn a_lesson_always_has_a_caption_and_no_note_outlasts_a_choice() {
         notes.dedup();
         // The opening note of a lesson on the log introduces the whole run, including its first command.
         notes.retain(|(note, _)| *note > 0 || !user.page.profile().has_panel);
-        // This lesson ends with the adoption of a value, and its note on that stays true.
-        notes.retain(|(_, chosen)| lesson.id != "highest-ballot-wins" || chosen.is_none());
         assert!(
             notes.windows(2).all(|two| two[0].0 < two[1].0),
             "{}: {notes:?}",

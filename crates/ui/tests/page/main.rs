@@ -7,6 +7,7 @@ mod canvas;
 mod demo;
 #[path = "../../../../examples/support/dice.rs"]
 mod dice;
+mod exercises;
 mod experiments;
 mod first_visit;
 mod flows;

@@ -94,7 +94,7 @@ fn click_crashes_a_process_of_the_live_cluster() {
 fn play_starts_the_first_lesson_and_history_navigates() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button("Play lesson 1 of 15").await;
+        page.click_button("Play lesson 1 of 16").await;
         page.wait_until("playback has started", async |page| {
             page.state().await.time > 0.0
         })

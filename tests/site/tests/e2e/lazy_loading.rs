@@ -116,7 +116,7 @@ fn missing_wasm_is_reported_and_can_be_retried() {
     browser_test(async |page| {
         let (host, page) = without_wasm(&page).await;
         page.open_front_page().await;
-        page.click_button("Play lesson 1 of 15").await;
+        page.click_button("Play lesson 1 of 16").await;
         wait_for_load_error(&page).await;
         page.visit(&format!("{}?scenario=duel", host.base())).await;
         wait_for_load_error(&page).await;

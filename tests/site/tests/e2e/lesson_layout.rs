@@ -31,7 +31,7 @@ fn every_lesson_has_a_large_stage_and_few_controls() {
         page.set_viewport(1366, 650).await;
         page.emulate_media("prefers-reduced-motion", "reduce").await;
         page.open_front_page().await;
-        page.click_button("Play lesson 1 of 15").await;
+        page.click_button("Play lesson 1 of 16").await;
         page.click_button("Scenarios: Lessons").await;
         page.center_of("dialog[open] .fold").await;
         let lessons = "return [...document.querySelector('dialog[open] .fold').querySelectorAll('[data-scenario]')].map(e => e.dataset.scenario)";
@@ -76,7 +76,7 @@ fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
         assert!(!overlaps);
         page.select_process("A").await;
         page.click_button("Crash A").await;
-        page.button("Lesson 2 of 15 →").await;
+        page.button("Lesson 2 of 16 →").await;
         assert_eq!(page.axe_violations().await, [""; 0]);
         page.click_button("Back to the lesson").await;
         page.wait_until("A is up again", async |page| page.is_up("A").await)

@@ -11,7 +11,7 @@ use crate::history::{BranchId, Position, Run};
 use crate::protocol::Extensions;
 use crate::protocol::Protocol;
 use crate::scenario::Authoring;
-use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in};
+use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in, is_unloaded};
 use crate::simulation::{Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
@@ -29,7 +29,11 @@ pub fn run(run: &Run<impl Protocol>, version: Version) -> Vec<u8> {
     if let Some(library) = &mut library {
         library.rename_in_notes(&scenario.setup);
     }
-    let defaults = default_places(library.as_ref(), &scenario.setup);
+    // A reader will take the default places from the built-in scenario, so without that, all places are written.
+    let defaults = match is_unloaded(&scenario.id) {
+        true => Vec::new(),
+        false => default_places(library.as_ref(), &scenario.setup),
+    };
     // Collect each proposed value once, in order of first use.
     let branches = run.branches();
     let mut values = Vec::new();
@@ -200,9 +204,9 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
     // Write only the processes that are not at their default place.
     let mut moved = Vec::new();
     let mut skipped = 0_u16;
-    for (place, usual) in places.iter().zip(usual) {
-        let [one, other] = [place, usual].map(|at| [at.x, at.y].map(tenths));
-        if one == other {
+    let rounded = |at: &Place| [at.x, at.y].map(tenths);
+    for (index, one) in places.iter().map(rounded).enumerate() {
+        if usual.get(index).map(rounded) == Some(one) {
             skipped += 1;
         } else {
             moved.push([skipped, one[0], one[1]]);

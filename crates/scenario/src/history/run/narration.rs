@@ -10,9 +10,10 @@ use std::sync::{Arc, OnceLock};
 use crate::protocol::{HasKind as _, Protocol};
 use crate::record::event_name;
 use crate::scenario::Authoring;
+use crate::scenario::guide::{Guide, Show};
 use crate::scenario::text::{is_note_in, view_in};
 use crate::scenario::{
-    About, Anchor, BUILT_IN, EventNote, LeftOut, Narration, Origin, Subject, View, limits,
+    About, Anchor, EventNote, IDS, LeftOut, Narration, Origin, Subject, View, limits,
 };
 use crate::simulation::{Envelope, Fact, Names};
 
@@ -119,8 +120,15 @@ impl<P: Protocol> Run<P> {
                 .notes
                 .get(note)
                 .is_some_and(|note| note.is_about_table),
-            None => self.scenario.notes_on_table().contains(&note),
+            None => self.shown_by(note).is_some_and(|it| it.table),
         }
+    }
+
+    /// Returns what the note with this index points at, if the run shows the notes of a built-in scenario.
+    #[doc(hidden)]
+    pub fn shown_by(&self, note: usize) -> Option<&'static Show> {
+        let guide = Guide::of(&self.scenario.id).filter(|_| self.is_lesson())?;
+        guide.shows.get(note)
     }
 
     /// Returns whether the author has written at least one note.
@@ -134,7 +142,7 @@ impl<P: Protocol> Run<P> {
     pub fn is_lesson(&self) -> bool {
         self.narration.is_none()
             && !self.scenario.notes.is_empty()
-            && BUILT_IN.iter().any(|(id, _)| *id == self.scenario.id)
+            && IDS.contains(&&*self.scenario.id)
     }
 
     /// Replaces the author's notes. With `None`, the scenario's timed notes apply again.

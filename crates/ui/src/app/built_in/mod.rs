@@ -16,6 +16,7 @@ mod tables;
 mod text_panel;
 mod tools;
 mod trace_check;
+mod waiting;
 mod worker;
 
 use std::rc::Rc;
@@ -36,12 +37,16 @@ impl Reducible for Page {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        Build::reduce(self, action)
+        match waiting::now_or_later(action) {
+            Some(action) => Build::reduce(self, action),
+            None => self,
+        }
     }
 }
 
 impl HasParts for Page {
     const PARTS: Parts = Parts {
+        start_needs_library: waiting::start_needs_library,
         open: start::open,
         before_import: import::validator::clear_hidden_flags,
         open_files: import::open::open_files,

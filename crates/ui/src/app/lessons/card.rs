@@ -11,7 +11,7 @@ use crate::app::parts::PARTS;
 use crate::history::Run;
 use crate::simulation::visible;
 
-use super::note::{Ring, caption};
+use super::note::{Ring, caption, takeaway};
 use super::quiz::{self, answers};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
@@ -40,7 +40,8 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
     }
     // In the sandbox, leave out the Play button and an experiment's caption: the sandbox has its own playback controls,
     // and its event list says what happens.
-    let has_caption = has_steps || has_question || !page.is_sandbox();
+    let has_caption =
+        has_steps || has_question || !page.is_sandbox() || page.exercise_result().is_some();
     let has_play = has_steps && !page.is_sandbox();
     html! {
         <section class="story" aria-label={if has_steps || !has_question { "Lesson" } else { "Question" }}>
@@ -142,6 +143,11 @@ fn is_diverted(page: &Page, run: &Run) -> bool {
     page.is_experiment() && (run.is_changed() || run.beats().is_empty())
 }
 
+/// Returns the place in the course of the lesson that is shown, or that the experiment began with.
+fn position(page: &Page) -> Option<CoursePosition> {
+    CoursePosition::after(&page.lesson()?.id)
+}
+
 fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     let onclick = press(dispatch, Action::Lesson(LessonAction::Resume), None).reform(|event| {
         focus_soon(".walk .next");
@@ -184,6 +190,11 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if let Some(button) = quiz::continue_button(page, dispatch) {
         return button;
     }
+    if let Some(next) =
+        position(page).filter(|_| page.exercise_result().is_some() && page.embed.is_none())
+    {
+        return next_lesson(next, dispatch, Some("next leads"));
+    }
     if is_diverted(page, run) {
         return resume(dispatch, Some("next returns"));
     }
@@ -223,29 +234,26 @@ fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 
 /// Draws the secondary buttons, at the end of a lesson or during an experiment.
 fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
-    let lesson = page
-        .lesson()
-        .and_then(|lesson| CoursePosition::after(&lesson.id));
+    let (lesson, is_done) = (position(page), page.exercise_result().is_some());
     let is_diverted = is_diverted(page, run);
-    let end = lesson.filter(|_| !is_diverted && ends(page, run));
-    let challenge = end.and_then(CoursePosition::challenge).map(|challenge| {
+    let end = lesson.filter(|_| !is_diverted && !is_done && !page.is_trying() && ends(page, run));
+    let challenge = end.or(lesson.filter(|_| is_done)).and_then(CoursePosition::challenge).map(|challenge| {
         let onclick = press(dispatch, Action::Challenge(ChallengeAction::Start(Some(challenge))), None);
         html! { <button type="button" {onclick}>{ format!("Challenge: {}", challenge.title) }</button> }
     });
     let follow = end.and_then(|_| (PARTS.follow_suggestion)(page, dispatch));
+    let is_caption =
+        page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
     html! {
-        <div class="alternatives">
-            if let Some(seen) = end.and_then(CoursePosition::seen).filter(|_| !page.is_sandbox()) {
-                <p>{ seen }{ end.and_then(CoursePosition::question).map(|next| format!(" Next: {next}")) }</p>
-            }
-            if let Some(suggestion) = page.suggestion().filter(|_| end.is_none() && page.checked_run().is_none()) {
-                <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
+        <div class={classes!("alternatives", end.map(|_| "at-end"))}>
+            if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
+                <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&task) }</p>
             }
             { follow }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
             if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
             { challenge }
-            if is_diverted {
+            if is_diverted && !is_done {
                 { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
             } else if page.is_experiment() && (page.is_sandbox() || page.checked_run().is_none()) {
                 { resume(dispatch, None) }

@@ -49,6 +49,15 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(question) = question_caption(page) {
         return Some(question);
     }
+    if let Some(result) = page.exercise_result() {
+        return Some(("✓ Exercise done".into(), visible(&result)));
+    }
+    if let Some(task) = page
+        .suggestion()
+        .filter(|_| page.is_trying() && !run.is_changed())
+    {
+        return Some(("Your turn".into(), visible(&task)));
+    }
     let timed_notes = run.beats();
     // After the user has changed the run, the notes no longer apply, so describe the run automatically.
     let is_changed_by_user = if timed_notes.is_empty() {
@@ -76,7 +85,19 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(text) = closing.filter(|_| is_closing) {
         return Some((String::new(), text));
     }
-    Some(of_note(run, timed_notes.get(index)?))
+    match takeaway(page, run) {
+        Some(text) => Some(("Takeaway".into(), text.into())),
+        None => Some(of_note(run, timed_notes.get(index)?)),
+    }
+}
+
+/// Returns the lesson's takeaway, if it is the caption. The last note, with the exercise, then stands below it.
+pub fn takeaway(page: &Page, run: &Run) -> Option<&'static str> {
+    let is_last = page.latest_note(run)? + 1 == run.beats().len();
+    let is_read = !page.is_trying() && !run.is_changed() && page.teaching.asked.is_none();
+    CoursePosition::of(run)
+        .filter(|_| is_last && is_read && page.embed.is_none())?
+        .seen()
 }
 
 /// Draws the caption for screen readers, with the answers to a question.
@@ -128,8 +149,15 @@ pub fn caption(page: &Page, run: &Run) -> Html {
         .latest_note(run)
         .filter(|_| page.teaching.asked.is_none());
     let is_moving = step.is_some() && page.shown_note(run).is_none();
+    let is_done = page.exercise_result().is_some();
+    let class = classes!(
+        "telling",
+        (is_moving && !is_done).then_some("past"),
+        takeaway(page, run).map(|_| "takeaway"),
+        is_done.then_some("done")
+    );
     html! {
-        <div class={classes!("telling", is_moving.then_some("past"))}>
+        <div {class}>
             <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown, &|text| look.prose(text)) }</div></div>
             { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its, &|text| text.into()) }</div> }) }
         </div>

@@ -42,26 +42,6 @@ pub fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     }
 }
 
-/// The width of a slot, in pixels.
-pub const SLOT: f64 = 60.0;
-
-/// The space that the replicated log's table shares with the clients' timeline, in pixels.
-#[derive(Clone, Copy)]
-pub struct Room {
-    pub width: f64,
-    pub height: f64,
-}
-
-impl Room {
-    /// Returns whether this many rows leave no height for a second line in each.
-    pub fn is_tight(self, rows: usize) -> bool {
-        // In pixels, the height of a row with two lines, and the height of everything but the rows.
-        const ROW: f64 = 42.0;
-        const REST: f64 = 110.0;
-        rows as f64 * ROW + REST > self.height
-    }
-}
-
 #[derive(Properties, PartialEq)]
 pub struct EntryProps {
     pub slot: u32,

@@ -7,22 +7,16 @@ use yew::prelude::*;
 
 use super::TablePlace;
 use super::clients::{timeline, verdict};
-use super::grid::Room;
+use super::figures::figure;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
-use crate::app::state::{Build, Dispatch, Page};
+use crate::app::state::log_room::Room;
+use crate::app::state::{Build, CoursePosition, Dispatch, Page};
 use crate::history::Run;
 use crate::view::ledger::Ledger;
-
-/// The stage width in pixels below which the log goes under the canvas.
-const SIDE_BY_SIDE: f64 = 560.0;
-/// The log's fraction of the stage's height if it is below the canvas, as in `log.css`.
-const STACKED_SHARE: f64 = 0.4;
-/// Its fraction of the stage's width if it is beside the canvas.
-const SHARE: f64 = 0.46;
 
 /// Draws a page's stage, with the table that its protocol has: the replicated log (`has_panel`), the ballot table, or
 /// none.
@@ -82,27 +76,61 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
     let run = session.run();
     let mut reader = reader.borrow_mut();
     let ledger = reader.read(run);
-    let is_stacked = size.width < SIDE_BY_SIDE;
-    let room = match is_stacked {
-        true => Room {
-            width: size.width,
-            height: size.height * STACKED_SHARE,
-        },
-        false => Room {
-            width: size.width * SHARE,
-            height: size.height,
-        },
-    };
+    // A lesson shows only what its notes explain. That leaves out the clients' timeline.
+    let is_guided = page.follows_notes()
+        && page
+            .lesson()
+            .is_some_and(|it| CoursePosition::is_in_course(&it.id));
+    let specs = &run.scenario().setup.processes;
+    let clients = specs.iter().filter(|spec| spec.roles.client).count();
+    let lanes = if is_guided { 0 } else { clients };
+    let room = Room::on_stage(
+        size.width,
+        size.height,
+        specs.len() - clients,
+        height_of_rest(run, lanes),
+    );
+    let class = classes!(
+        "table-stage",
+        "log-stage",
+        room.is_stacked.then_some("stacked"),
+        room.font.1,
+        is_guided.then_some("guided"),
+        page.guide()
+            .filter(|it| is_guided && it.hides_leader)
+            .map(|_| "leaderless")
+    );
+    let trouble = R::trouble(run);
     html! {
-        <div class={classes!("table-stage", "log-stage", is_stacked.then_some("stacked"))} ref={place}>
+        <div {class} ref={place}>
             <div class="canvas"><Stage ..props.clone() /></div>
             <div class="ledger">
                 <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">
-                    { R::table(page, run, ledger, &painter.0, room) }
-                    { timeline(run, ledger, room.width) }
+                    if let Some(drawn) = page.shown_by_note().and_then(|it| it.figure) {
+                        { figure(drawn) }
+                    } else {
+                        { R::table(page, run, ledger, &painter.0, room) }
+                    }
+                    if !is_guided { { timeline(run, ledger, room.width) } }
                 </div>
-                { verdict(run, ledger, R::trouble(run)) }
+                if !is_guided || trouble.0 { { verdict(run, ledger, trouble) } }
             </div>
         </div>
     }
+}
+
+/// Returns the height of everything in the log but the servers' rows: the headings and the legend, the row of voters,
+/// and this many clients' lanes with their heading and verdict.
+fn height_of_rest(run: &Run, lanes: usize) -> f64 {
+    let voters = if run.scenario().setup.extensions.window.is_some() {
+        16.0
+    } else {
+        0.0
+    };
+    let clients = if lanes > 0 {
+        26.0 * lanes.min(4) as f64 + 50.0
+    } else {
+        0.0
+    };
+    40.0 + voters + clients
 }

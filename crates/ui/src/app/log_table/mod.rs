@@ -1,6 +1,7 @@
 //! The tables beside the picture of the cluster: the ballot table, or the replicated log and the clients' timeline.
 
 mod clients;
+mod figures;
 pub mod grid;
 pub mod legend;
 pub mod log_stage;

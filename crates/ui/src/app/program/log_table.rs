@@ -9,9 +9,10 @@ use paxos_program::playground::{
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::log_table::grid::{self, Entry, Grid, Room, SLOT};
+use crate::app::log_table::grid::{self, Entry, Grid};
 use crate::app::log_table::log_stage::LogReader;
 use crate::app::playback::painter::Painter;
+use crate::app::state::log_room::{Room, SLOT};
 use crate::app::state::{Build, Page};
 use crate::base::shorten_name;
 use crate::history::Run;
@@ -77,7 +78,7 @@ impl LogReader for Clients {
                     <p class="sees" role="status"><b class="wrong">{ format!("Cannot draw status(), line {line}:") }</b>{ format!(" {}.", cause.replace('`', "")) }</p>
                 }
                 if Active::has_table(cluster) {
-                    <table class={classes!("terms", room.is_tight(table.rows.len()).then_some("tight"))} aria-label="Replicated log">{ grid.draw() }</table>
+                    <table class={classes!("terms", room.is_tight.then_some("tight"))} aria-label="Replicated log">{ grid.draw() }</table>
                 }
             </>
         }

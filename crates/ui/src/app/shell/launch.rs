@@ -9,22 +9,42 @@ use yew::prelude::*;
 
 use super::keys::use_keys;
 use super::theme;
-use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root};
+use crate::app::browser::dom::{fragment, is_framed, object, on_window, parameters, root};
 use crate::app::browser::focus_recovery::use_focus_recovery;
 use crate::app::browser::identity::ByAddress;
 use crate::app::import::files::use_dropping;
 use crate::app::lessons::quiz::use_teaching_attributes;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
+use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::state::{Build, Mode, Page};
+use crate::scenario::has_library;
 use crate::view::address::{self, Wanted};
 
+/// Starts the page, if need be after the download of the built-in scenarios.
+pub fn start<Root: BaseComponent<Properties = AppProps>>(needs_library: bool) {
+    report_panics();
+    if !needs_library || has_library() {
+        return render::<Root>();
+    }
+    after_download(|has_succeeded| {
+        if has_succeeded {
+            return render::<Root>();
+        }
+        // A saved session would lose its notes without them. `rescue.js` shows this error.
+        let error = object([
+            ("message", NOT_LOADED.into()),
+            ("whileLoading", true.into()),
+        ]);
+        Timeout::new(0, || wasm_bindgen::throw_val(error)).forget();
+    });
+}
+
 /// Reads the URL, and renders a root component into `#playground`.
-pub fn start<Root: BaseComponent<Properties = AppProps>>() {
+fn render<Root: BaseComponent<Properties = AppProps>>() {
     let document = web_sys::window().and_then(|window| window.document());
     let place = document.and_then(|document| document.get_element_by_id("playground"));
     let Some(place) = place else { return };
-    report_panics();
     let wanted = wanted();
     if wanted.embed.is_some() {
         place.set_class_name("embedded");

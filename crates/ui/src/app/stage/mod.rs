@@ -89,6 +89,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let mut moment = Moment::new(setup, cluster, frame);
     (moment.viewer, moment.key_ballot) = (seen_as, run.built_in().and_then(|it| it.key_ballot()));
     moment.left_behind = left_behind(run);
+    // Servers send so much that a lesson's note shows only the messages that it is about.
+    moment.shows_only_cited = frame.has_ring()
+        && page.shown_by_note().is_some()
+        && !page.subject_of_caption(run).is_empty();
     if let Some((id, place)) = drag.dragged(run.id()) {
         layout.drag(id, place);
     }

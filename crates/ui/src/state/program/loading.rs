@@ -206,6 +206,11 @@ async fn open_link(
     source: &Rc<str>,
     origin: Option<RunOrigin>,
 ) -> Result<Run, ProgramError> {
+    // A program's scenario can have the id of a built-in one, and its link then has only the differences.
+    #[cfg(target_arch = "wasm32")]
+    if Unplayed::needs_library(link) && crate::state::library::download().await.is_none() {
+        return Err(invalid("the built-in scenarios could not be downloaded"));
+    }
     let link = Unplayed::of(link).map_err(invalid)?;
     // Merge the commands of all branches into one script, only to check that programs support them.
     let (mut whole, branches) = (link.scenario().clone(), link.branches());

@@ -101,6 +101,34 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
     layout.placed.into_iter().flatten().map(pose).collect()
 }
 
+/// Returns the nearest position at which an area covers none of `taken`, in a picture of this size.
+pub(crate) fn nearest_free(area: Area, taken: &[Area], size: (f64, f64)) -> Option<Area> {
+    const REACH: i32 = 20;
+    let mut best: Option<(i32, Area)> = None;
+    for right in -REACH..=REACH {
+        for down in -REACH..=REACH {
+            let (x, y) = (
+                area.at.x + SIGN * f64::from(right),
+                area.at.y + SIGN * f64::from(down),
+            );
+            let (moved, distance) = (
+                Area {
+                    at: Point { x, y },
+                    ..area
+                },
+                right * right + down * down,
+            );
+            if best.is_none_or(|it| distance < it.0)
+                && moved.is_inside(size)
+                && taken.iter().all(|it| moved.grown(2.0).covers(it) == 0.0)
+            {
+                best = Some((distance, moved));
+            }
+        }
+    }
+    best.map(|it| it.1)
+}
+
 impl Layout<'_> {
     /// Moves a message to the nearest free position, with its label if `labelled` is set, and returns whether there is
     /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where

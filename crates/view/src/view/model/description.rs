@@ -38,6 +38,8 @@ pub struct Moment<'a, P: Protocol> {
     pub extra_rows: ExtraRows,
     /// The messages that the user has left behind in manual delivery.
     pub left_behind: Vec<MessageId>,
+    /// Whether a pause shows only the messages that the caption cites, with their whole labels.
+    pub shows_only_cited: bool,
 }
 
 impl<'a, P: Described> Moment<'a, P> {
@@ -50,6 +52,7 @@ impl<'a, P: Described> Moment<'a, P> {
             viewer: None,
             key_ballot: None,
             left_behind: Vec::new(),
+            shows_only_cited: false,
             extra_rows: frame.extra_rows(),
         }
     }

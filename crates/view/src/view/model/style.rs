@@ -51,6 +51,8 @@ pub struct Style {
     pub is_delayed: bool,
     /// Whether the message waits in the background, as a faint marker near its sender.
     pub recedes: bool,
+    /// Whether its label stands beside its link, and so has no arrowhead. The layout sets this.
+    pub is_aside: bool,
     /// The slot of a replicated log that it concerns.
     pub slot: Option<u32>,
 }
@@ -70,6 +72,7 @@ impl Style {
             is_quiet: false,
             is_delayed: false,
             recedes: false,
+            is_aside: false,
             slot: None,
         }
     }

@@ -79,6 +79,7 @@ impl Described for Any {
             },
             is_delayed: false,
             recedes: false,
+            is_aside: false,
             is_quiet: matches!(message, AnyMessage::Multi(it) if multi::is_quiet(it, to)),
             slot: message.slot(),
         }

@@ -53,6 +53,7 @@ impl Appearance {
             CLASSES[self.style.hue],
             class_if(self.style.is_filled, "filled"),
             class_if(self.style.is_quiet, "quiet"),
+            class_if(self.style.is_aside, "aside"),
             class_if(self.is_held, "held"),
             class_if(self.is_copy, "copy"),
             class_if(self.is_selected, "selected"),

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::lowercase;
 use crate::history::Run;
 use crate::scenario::text::EXAMPLE;
-use crate::scenario::{Authoring, BUILT_IN, COURSE, GROUPS, Scenario, built_in};
+use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in};
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
@@ -78,7 +78,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
     // Parse the scenarios once, and not for each letter that is typed.
     let all = use_memo((), |()| {
-        let scenarios = BUILT_IN.iter().filter_map(|(id, _)| built_in(id));
+        let scenarios = IDS.iter().filter_map(|id| built_in(id));
         scenarios.collect::<Vec<_>>()
     });
     let word = use_state_eq(String::new);
@@ -113,7 +113,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     let onopen = {
         let dispatch = dispatch.clone();
         Callback::from(move |index: usize| {
-            let id = BUILT_IN[index].0;
+            let id = IDS[index];
             dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
         })
     };

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{BUILT_IN, COURSE, GROUPS, Lesson, Scenario};
+use crate::scenario::{COURSE, GROUPS, IDS, Lesson, Scenario};
 
 use super::picture::picture;
 use crate::app::built_in::session::progress::Progress;
@@ -18,7 +18,7 @@ const PER_STRETCH: f64 = 1.5;
 /// The props of [`ScenarioList`].
 #[derive(Properties, PartialEq)]
 pub struct ScenarioListProps {
-    /// The scenarios to list, each with its index in `BUILT_IN`.
+    /// The scenarios to list, each with its index in `IDS`.
     pub found: Vec<(usize, Scenario)>,
     /// The id of the open scenario.
     pub open: AttrValue,
@@ -34,7 +34,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     let entry = |&(index, ref scenario): &(usize, Scenario)| {
         let onclick = props.onopen.reform(move |_: MouseEvent| index);
         let id = scenario.id.as_str();
-        let lesson = COURSE.iter().position(|lesson| lesson.id == id);
+        let lesson = COURSE.get(index);
         let (seen, is_next) = (progress.has_seen(id), next == Some(id));
         html! {
             <li key={id.to_owned()}>
@@ -42,8 +42,8 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
                     class={classes!(seen.then_some("seen"), is_next.then_some("next"))}
                     aria-current={(props.open == id).then_some("true")}>
                     <Picture scenario={scenario.clone()} />
-                    <strong>{ for lesson.map(|place| format!("{}. ", place + 1)) }{ &scenario.title }</strong>
-                    <span>{ about(lesson.map(|place| &COURSE[place]), scenario, seen) }</span>
+                    <strong>{ for lesson.map(|_| format!("{}. ", index + 1)) }{ &scenario.title }</strong>
+                    <span>{ about(lesson, scenario, seen) }</span>
                     <span class="state">
                         if is_next { <b>{ "Next" }</b>{ " · " } }
                         if seen { <b>{ "✓ Seen" }</b>{ " · " } }
@@ -53,7 +53,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
             </li>
         }
     };
-    let is_searching = props.found.len() < BUILT_IN.len();
+    let is_searching = props.found.len() < IDS.len();
     let section = |title: &'static str, open: bool, entries: Vec<Html>| {
         html! {
             if !entries.is_empty() {
@@ -64,23 +64,21 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
             }
         }
     };
-    let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
-    let lessons = COURSE.iter().filter_map(|lesson| find(lesson.id));
-    let is_other = |scenario: &Scenario| COURSE.iter().all(|lesson| lesson.id != scenario.id);
-    // Each group consists of `count` consecutive entries of `BUILT_IN`.
+    // Each group consists of `count` consecutive entries of `IDS`.
     let mut first = 0;
     let groups = GROUPS.iter().map(|&(title, count)| {
         let these = first..first + count;
         first = these.end;
-        let others = props.found.iter();
-        // Lessons have a section of their own, and are not listed twice.
-        let others = others.filter(|(index, one)| these.contains(index) && is_other(one));
-        let has_shown = others.clone().any(|(_, one)| props.open == one.id);
-        section(title, has_shown, others.map(entry).collect())
+        let own = props
+            .found
+            .iter()
+            .filter(|(index, _)| these.contains(index));
+        let is_open =
+            these.start < COURSE.len() || own.clone().any(|(_, one)| props.open == one.id);
+        section(title, is_open, own.map(entry).collect())
     });
     html! {
         <div class="shelf">
-            { section("Lessons", true, lessons.map(entry).collect()) }
             { for groups }
         </div>
     }

@@ -2,15 +2,24 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::{focus_next_button, focus_soon};
+use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
 use crate::app::state::{
-    Action, Dispatch, OpenAction, Page, Screen, ScreenAction, Suggestion, Tab, ViewAction,
+    Action, Dispatch, LessonAction, OpenAction, Page, Screen, ScreenAction, Suggestion, Tab,
+    ViewAction,
 };
+use crate::app::widgets::buttons::press;
 use crate::scenario::built_in;
 
 /// Draws the button that leads to where the reader can follow the lesson's suggestion.
 pub fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
-    let suggestion = Suggestion::of(page.lesson()?)?;
+    let Some(suggestion) = Suggestion::of(page.lesson()?) else {
+        page.guide()?.check.as_ref()?;
+        let onclick = press(dispatch, Action::Lesson(LessonAction::Try), None).reform(|event| {
+            focus_stage();
+            event
+        });
+        return Some(html! { <button type="button" class="try" {onclick}>{ "Try it" }</button> });
+    };
     let label = match suggestion {
         Suggestion::Scenario(id) => format!("Open “{}”", built_in(id)?.title),
         _ if !page.is_sandbox() => "Try it in the sandbox".into(),
@@ -28,5 +37,5 @@ pub fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
             focus_soon(".switch.suggested input");
         }
     });
-    Some(html! { <button type="button" {onclick}>{ label }</button> })
+    Some(html! { <button type="button" class="try" {onclick}>{ label }</button> })
 }

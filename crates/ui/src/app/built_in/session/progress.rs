@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{BUILT_IN, COURSE};
+use crate::scenario::COURSE;
 
 use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
@@ -38,8 +38,7 @@ pub fn seen(page: &Page) -> Html {
     let run = session.run();
     let scenario = run.scenario();
     let is_last = page.shown_note(run).map(|note| note + 1) == Some(scenario.notes.len());
-    let is_known = BUILT_IN.iter().any(|(id, _)| *id == scenario.id);
-    match is_last && is_known && !run.is_changed() && run.narration().is_none() {
+    match is_last && run.is_lesson() && !run.is_changed() {
         true => html! { <Seen id={scenario.id.clone()} /> },
         false => Html::default(),
     }

@@ -5,24 +5,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
-use crate::app::log_table::grid::{self, Entry, Grid, Room, SLOT};
+use crate::app::log_table::grid::{self, Entry, Grid};
 use crate::app::log_table::log_stage::LogReader;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
+use crate::app::state::log_room::{MARGIN, Room, SLOT};
 use crate::app::state::{Page, StageItem};
 use crate::base::{Phrase, shorten_name};
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::scenario::About;
+use crate::scenario::guide::Show;
 use crate::simulation::{Cluster, Names};
 use crate::view::description::Described;
 use crate::view::ledger::Ledger;
 use crate::view::log_status::conflicting_commands;
-use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
+use crate::view::log_table::{Column, LogTable, Row, State, has_lost_disk, in_cell};
 use crate::view::server::{Role, shortfall};
-
-/// The width of the columns beside the slots, in pixels: the servers' names, and the contents of their state machines.
-const MARGIN: f64 = 104.0;
 
 impl LogReader for Ledger {
     fn read(&mut self, run: &Run) -> &Ledger {
@@ -51,6 +50,7 @@ impl LogReader for Ledger {
         };
         let setup = &run.scenario().setup;
         let (look, about) = (Look::new(setup, cluster), page.spotlight(run));
+        let show = page.shown_by_note();
         let is_selected = |id| page.stage.selected == Some(StageItem::Message(id));
         let selected = cluster
             .under_way()
@@ -65,36 +65,19 @@ impl LogReader for Ledger {
             html! { <col {class} data-slot={column.slot.to_string()} /> }
         };
         let row = |row: &Row| {
-            let is_removed = Any::has_left(cluster, row.id);
-            let class = row_classes(cluster, row, is_removed, about);
-            // Show the state machine's contents. For a former member, show only that it was removed: its last state
-            // would look like that of a lagging server.
-            let state = if is_removed {
-                Role::Removed.name().to_owned()
-            } else {
-                let numbers: Vec<String> = ledger
-                    .numbers(row.id)
-                    .filter(|_| viewer.is_none_or(|viewer| viewer == row.id))
-                    .take(8)
-                    .map(|(key, number)| format!("{key}={number}"))
-                    .collect();
-                numbers.join(" ")
-            };
+            let class = row_classes(cluster, row, about);
+            let name = &setup.spec(row.id).name;
+            let state = state(cluster, row, ledger, viewer.is_none_or(|it| it == row.id));
+            let is_cited = show.is_some_and(|it| it.marks_state(name));
             let cells = html! {
                 <>
-                    { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look)) }
-                    if has_stores { <td class="numbers" title={state.clone()}><div>{ state }</div></td> }
+                    { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look, show)) }
+                    if has_stores { <td class="numbers" title={state.clone()}><div class={is_cited.then_some("cited")}>{ state }</div></td> }
                 </>
             };
-            grid::row(
-                shorten_name(&setup.spec(row.id).name, 6),
-                row.up,
-                class,
-                cells,
-            )
+            grid::row(shorten_name(name, 6), row.up, class, cells)
         };
         let point = |is_over| highlight_slot(painter, is_over);
-        let is_tight = room.is_tight(table.rows.len());
         let heads = html! {
             <>
                 { for table.slots.iter().map(|column| head(column, cluster)) }
@@ -110,17 +93,30 @@ impl LogReader for Ledger {
             legend: legend(),
         };
         html! {
-            <table class={classes!(is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
+            <table class={classes!(room.is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
                 onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
         }
     }
 }
 
+/// Returns the contents of a server's state machine, if they are `known`. A former member's would look like those of a
+/// lagging server, so this says instead why it has none.
+fn state(cluster: &Cluster, row: &Row, ledger: &Ledger, known: bool) -> String {
+    if Any::has_left(cluster, row.id) {
+        return Role::Removed.name().into();
+    }
+    if has_lost_disk(cluster, row.id) {
+        return "disk lost".into();
+    }
+    let numbers = ledger.numbers(row.id).filter(|_| known).take(8);
+    Vec::from_iter(numbers.map(|(key, number)| format!("{key}={number}"))).join(" ")
+}
+
 /// Returns the classes that mark a server's row as removed, as leading with a quorum, or as dimmed because the lesson's
 /// current caption is `about` other processes.
-fn row_classes(cluster: &Cluster, row: &Row, is_removed: bool, about: &[About]) -> Classes {
+fn row_classes(cluster: &Cluster, row: &Row, about: &[About]) -> Classes {
     classes!(
-        is_removed.then_some("removed"),
+        Any::has_left(cluster, row.id).then_some("removed"),
         row.leads
             .filter(|&(_, leads)| leads
                 && row.up
@@ -192,7 +188,14 @@ fn head(column: &Column, cluster: &Cluster) -> Html {
 }
 
 /// Draws a server's entry in the column with the index `place`.
-fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
+fn cell(
+    table: &LogTable,
+    row: &Row,
+    place: usize,
+    cluster: &Cluster,
+    look: &Look,
+    show: Option<&Show>,
+) -> Html {
     let (cell, column) = (&row.cells[place], &table.slots[place]);
     let is_change = cell
         .vote
@@ -206,6 +209,8 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
             .then_some("outside"),
         is_change.then_some("change"),
+        show.filter(|it| it.marks(&look.names.name(row.id), column.slot))
+            .map(|_| "cited"),
         // An Accept for this cell is in flight.
         cell.messages
             .iter()

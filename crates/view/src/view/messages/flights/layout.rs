@@ -8,13 +8,14 @@ use std::rc::Rc;
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::AnyMessage;
+use crate::scenario::About;
 use crate::simulation::{Envelope, Millis, Names};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, share_of, within};
 use crate::view::letters::phrase_width;
-use crate::view::pose::{Pose, Resting, SIGN, poses};
+use crate::view::pose::{Pose, Resting, SIGN, nearest_free, poses};
 use crate::view::style::Style;
 
 /// The distance between a process and a message that it sends to itself.
@@ -28,6 +29,8 @@ pub const HALF_HEIGHT: f64 = 13.0;
 /// The largest fraction of the stage's width that a label may take: normally, and on an upright (portrait) stage, as on
 /// a phone.
 const MAX_WIDTH_SHARE: (f64, f64) = (0.24, 0.6);
+/// Like `MAX_WIDTH_SHARE`, for a message that the caption cites.
+const CITED_WIDTH_SHARE: f64 = 0.8;
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
 /// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
@@ -141,6 +144,8 @@ pub(crate) fn lay_out<P: Described>(
     let mut envelopes = cluster.by_number(most);
     envelopes.retain(|its| placement.is_on_stage(its.from) && placement.is_on_stage(its.to));
     envelopes.retain(|its| P::is_drawn(cluster, its));
+    let is_focused = still && moment.shows_only_cited;
+    envelopes.retain(|its| !is_focused || placement.subject.contains(&About::Message(its.id)));
     let crowded = envelopes.len() > CROWD;
     // Each group found so far: its process, its message and its label. Requests are grouped by sender, and replies by
     // receiver.
@@ -152,7 +157,7 @@ pub(crate) fn lay_out<P: Described>(
         style.is_delayed = cluster.is_delayed(envelope.id);
         style.recedes =
             envelope.held && cluster.is_scripted() || moment.left_behind.contains(&envelope.id);
-        style.is_quiet |= style.recedes;
+        style.is_quiet = style.is_quiet && !is_focused || style.recedes;
         let owner = match style.is_answer {
             true => envelope.to,
             false => envelope.from,
@@ -162,8 +167,12 @@ pub(crate) fn lay_out<P: Described>(
         };
         let before = known.iter().position(is_same);
         let group = before.unwrap_or_else(|| {
-            let label = Rc::new(fitting_label(names, &envelope.message, style, frame));
-            known.push((owner, &envelope.message, label));
+            let whole = is_focused.then(|| P::label(names, &envelope.message, false));
+            let whole =
+                whole.filter(|it| 2.0 * half(it, frame).0 < CITED_WIDTH_SHARE * frame.width);
+            let label =
+                whole.unwrap_or_else(|| fitting_label(names, &envelope.message, style, frame));
+            known.push((owner, &envelope.message, Rc::new(label)));
             known.len() - 1
         });
         let label = known[group].2.clone();
@@ -189,6 +198,9 @@ pub(crate) fn lay_out<P: Described>(
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
         rest(&mut flights, &alike, cluster.now(), still, &taken, frame);
+        if is_focused {
+            label_beside_links(&mut flights, names, &taken, frame);
+        }
     }
     flights
 }
@@ -227,6 +239,45 @@ fn rest(
     for (flight, pose) in flights.zip(poses) {
         flight.pose = pose;
         flight.labelled = pose.below == 0 && !flight.envelope.message.is_quiet;
+    }
+}
+
+/// Labels one message of each group that has no room for a label on its link. The label stands nearby, and names the
+/// sender and the receiver.
+fn label_beside_links<P: Described>(
+    flights: &mut [Flight<Style>],
+    names: &Names<P>,
+    taken: &[Area],
+    frame: Frame,
+) {
+    let groups = Vec::from_iter(flights.iter().map(Flight::group));
+    for index in 0..flights.len() {
+        if flights
+            .iter()
+            .zip(&groups)
+            .any(|(it, &group)| it.labelled && group == groups[index])
+        {
+            continue;
+        }
+        let others = flights
+            .iter()
+            .filter(|it| it.envelope.id != flights[index].envelope.id);
+        let taken = Vec::from_iter(
+            others
+                .map(|it| it.label_area(it.pose.at))
+                .chain(taken.iter().copied()),
+        );
+        let flight = &mut flights[index];
+        let [from, to] = [flight.envelope.from, flight.envelope.to].map(|id| names.process(id));
+        let label = phrase![from, " → ", to, ": "].and(Phrase::clone(&flight.label));
+        let ((w, h), at) = (half(&label, frame), flight.way.at(0.5));
+        if let Some(Area { at, .. }) =
+            nearest_free(Area { at, w, h }, &taken, (frame.width, frame.height))
+        {
+            (flight.label, flight.half, flight.labelled) = (label.into(), (w, h), true);
+            flight.pose = Pose { at, below: 0 };
+            flight.envelope.message.is_aside = true;
+        }
     }
 }
 

@@ -20,10 +20,15 @@ pub fn reports_vote(message: &multi::Message) -> bool {
     matches!(message, multi::Message::Promise { votes, .. } if !votes.is_empty())
 }
 
-/// Returns the label of a message. If the message has a slot, its brief label has only the kind and that slot.
+/// Returns the label of a message. If the message has a slot, its brief label has only the kind, and for a
+/// request that slot.
 pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
     if let Some(slot) = message.slot().filter(|_| brief) {
-        return phrase![format!("{} {slot}", message.kind().title())];
+        let kind = message.kind();
+        return match kind.is_answer() {
+            true => phrase![kind.title()],
+            false => phrase![format!("{} slot {slot}", kind.title())],
+        };
     }
     use multi::Message as M;
     let ballot = |ballot| names.ballot(ballot);
@@ -33,23 +38,34 @@ pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
         M::Promise {
             ballot: of,
             ref votes,
-        } => match votes.len() {
-            0 => phrase!["Promise ", ballot(of)],
-            1 => phrase!["Promise ", ballot(of), format!(", slot {}", votes[0].slot)],
-            more => phrase!["Promise ", ballot(of), format!(", {more} slots")],
+        } => match &votes[..] {
+            [] => phrase!["Promise ", ballot(of)],
+            [one] if brief => phrase!["Promise ", ballot(of), format!(", slot {}", one.slot)],
+            [one] => phrase![
+                "Promise ",
+                ballot(of),
+                format!(", voted slot {}: ", one.slot),
+                value(one.vote.value)
+            ],
+            more if brief => phrase!["Promise ", ballot(of), format!(", {} slots", more.len())],
+            more => phrase![
+                "Promise ",
+                ballot(of),
+                format!(", voted in {} slots", more.len())
+            ],
         },
         M::Accept {
             slot, value: what, ..
-        } => phrase![format!("Accept slot {slot}, "), value(what)],
+        } => phrase![format!("Accept slot {slot}: "), value(what)],
         M::Accepted {
             slot, value: what, ..
-        } => phrase![format!("Accepted slot {slot}, "), value(what)],
+        } => phrase![format!("Accepted slot {slot}: "), value(what)],
         M::Nack {
             ballot: of,
             promised,
         } => phrase!["Nack ", ballot(of), ": promised ", ballot(promised)],
         M::Ask { from, .. } => phrase![format!("Ask from slot {from}")],
-        M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}, "), value(vote.value)],
+        M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}: "), value(vote.value)],
         M::Request { command, .. } => phrase!["Request ", value(command)],
         M::Reply { command, after, .. } => {
             match crate::base::Vocabulary::result_text(names, None, command, after) {

@@ -127,10 +127,23 @@ pub struct Chip {
     pub to: Vec<ProcessId>,
 }
 
-/// Abbreviates one of a workload's commands, which are all alike, to its operation and its " #n" suffix.
+/// Abbreviates one of a workload's commands, which are all alike, to its number and its operation: "#2 add". After the
+/// operation, the number would read as its argument.
 #[doc(hidden)]
-pub fn numbered(command: &str, suffix: &str) -> String {
-    [command.split(' ').next().unwrap_or_default(), suffix].concat()
+pub fn numbered(command: &str, number: &str) -> String {
+    format!(
+        "#{number} {}",
+        command.split(' ').next().unwrap_or_default()
+    )
+}
+
+/// Returns whether a server is down and has lost its votes. Its row is then empty.
+#[doc(hidden)]
+pub fn has_lost_disk(cluster: &Cluster, id: ProcessId) -> bool {
+    cluster.process(id).is_some_and(|process| {
+        let acceptor = process.node.multi().and_then(|it| it.acceptor.as_ref());
+        !process.up && process.has_lost_state() && acceptor.is_some_and(|it| it.votes().is_empty())
+    })
 }
 
 /// Splits a command into the text that a cell shows, and the " #n" suffix that distinguishes equal commands. A
@@ -149,7 +162,7 @@ pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
     let (words, number) = command.split_at(end.unwrap_or(command.len()));
     let is_change = cluster.membership().is_some_and(|all| all.is_change(value));
     if !number.is_empty() && !is_change && cluster.has_workload() {
-        return (numbered(words, number), "");
+        return (numbered(words, &number[2..]), "");
     }
     let short = SHORT.iter().filter(|_| is_change);
     let abbreviate = |text: String, (long, short): &(&str, &str)| text.replacen(long, short, 1);
@@ -217,7 +230,14 @@ impl LogTable {
                 .membership()
                 .is_some_and(|all| all.has_left(id, slots[0].slot))
         });
-        let row = |(id, up, node)| row(id, up, node, &slots);
+        let row = |(id, up, node)| {
+            let mut row = row(id, up, node, &slots);
+            if has_lost_disk(cluster, id) {
+                row.cells.fill(Cell::default());
+                row.executed = row.executed.map(|_| 0);
+            }
+            row
+        };
         let mut rows: Vec<Row> = nodes.into_iter().map(row).collect();
         let clients = clients.into_iter().map(|(id, up, _)| Client {
             id,

@@ -1,0 +1,44 @@
+//! The question and the takeaway of each lesson, which are read from its file at compile time.
+
+/// A lesson: a built-in scenario with an opening question and a conclusion.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lesson {
+    /// The id of the built-in scenario.
+    pub id: &'static str,
+    /// The question that the lesson answers.
+    pub question: &'static str,
+    /// The conclusion that is shown at the end of the lesson.
+    pub seen: &'static str,
+}
+
+impl Lesson {
+    pub(super) const fn of(id: &'static str, file: &'static str) -> Self {
+        Self {
+            id,
+            question: text_after(file, "\"question\": \""),
+            seen: text_after(file, "\"takeaway\": \""),
+        }
+    }
+}
+
+/// Returns the text from the end of `key` to the next quotation mark.
+const fn text_after(file: &'static str, key: &str) -> &'static str {
+    let rest = file.split_at(find(file, key) + key.len()).1;
+    rest.split_at(find(rest, "\"")).0
+}
+
+const fn find(text: &str, part: &str) -> usize {
+    let (text, part) = (text.as_bytes(), part.as_bytes());
+    let (mut start, mut matched) = (0, 0);
+    while matched < part.len() {
+        assert!(
+            start + matched < text.len(),
+            "a lesson's file needs lesson.question and lesson.takeaway, with one space after the colon"
+        );
+        (start, matched) = match text[start + matched] == part[matched] {
+            true => (start, matched + 1),
+            false => (start + 1, 0),
+        };
+    }
+    start
+}

@@ -1,0 +1,48 @@
+//! Downloads the built-in scenarios that are not lessons, when the page first needs one.
+
+use std::cell::RefCell;
+
+use js_sys::futures::JsFuture;
+use wasm_bindgen::JsCast;
+use web_sys::Response;
+use yew::platform::spawn_local;
+
+use crate::scenario::load_library;
+
+/// The error if the download fails.
+pub const NOT_LOADED: &str =
+    "The built-in scenarios could not be downloaded. Check the connection and try again.";
+
+/// Takes whether the download has succeeded.
+type Waiter = Box<dyn FnOnce(bool)>;
+
+thread_local! {
+    static WAITING: RefCell<Vec<Waiter>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Downloads the scenarios, and returns `None` if that fails.
+pub async fn download() -> Option<()> {
+    let response = JsFuture::from(web_sys::window()?.fetch_with_str("./library.json"));
+    let text = response.await.ok()?.unchecked_into::<Response>().text();
+    let text = JsFuture::from(text.ok()?).await.ok()?.as_string()?;
+    load_library(text).then_some(())
+}
+
+/// Calls `then` after the download, in the order of the calls to this function.
+pub fn after_download(then: impl FnOnce(bool) + 'static) {
+    if !is_downloading() {
+        spawn_local(async {
+            let has_succeeded = download().await.is_some();
+            WAITING
+                .take()
+                .into_iter()
+                .for_each(|then| then(has_succeeded));
+        });
+    }
+    WAITING.with_borrow_mut(|all| all.push(Box::new(then)));
+}
+
+/// Returns whether a call to [`after_download`] is waiting.
+pub fn is_downloading() -> bool {
+    WAITING.with_borrow(|all| !all.is_empty())
+}
