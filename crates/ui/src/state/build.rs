@@ -157,9 +157,8 @@ pub trait Build {
     /// Starts a one-click experiment, such as crashing the leader.
     fn run_experiment(&mut self, experiment: Experiment);
 
-    /// Returns the step at which the running experiment pauses, and the minimum pace for getting there in a few
-    /// seconds.
-    fn experiment_ahead(&self, _: &Run) -> Option<(u64, f64)> {
+    /// Returns the minimum pace at which the running experiment reaches its result in a few seconds.
+    fn experiment_pace(&self, _: &Run) -> Option<f64> {
         None
     }
 

@@ -84,8 +84,8 @@ impl Page {
                     // A one-click experiment (such as “Crash the leader”) has too many events to show each one, so
                     // advance at least at the experiment's pace.
                     let leap = self
-                        .experiment_ahead(run)
-                        .map_or(0.0, |(_, pace)| pace * JUMP_INTERVAL);
+                        .experiment_pace(run)
+                        .map_or(0.0, |pace| pace * JUMP_INTERVAL);
                     let instant = (due.0 as f64).max(self.time.instant.get() + leap);
                     self.time
                         .instant

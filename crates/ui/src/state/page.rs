@@ -200,7 +200,7 @@ impl Page {
                 let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
                 // A one-click experiment, such as crashing the leader, sets a minimum pace, so that it reaches its
                 // result in a few seconds.
-                let least = self.experiment_ahead(run).map_or(0.0, |(_, pace)| pace);
+                let least = self.experiment_pace(run).unwrap_or(0.0);
                 self.time
                     .pace
                     .set(pace(run).max(least).max(wait as f64 / 1_000.0));

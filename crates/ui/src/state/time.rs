@@ -144,8 +144,6 @@ impl Page {
         let question = self.question_stop(run);
         let is_at_question = |run: &Run| has_reached(run, question);
         let before = length(run);
-        // The step at which a one-click experiment has its result.
-        let result = self.experiment_ahead(run).map(|(steps, _)| steps);
         // Execute one event at a time, because any of them may stop playback.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {
@@ -157,12 +155,7 @@ impl Page {
                 None => drop(run.step()),
             }
             let chaos_found_violation = self.has_chaos(run) && violation(run).is_some();
-            let has_result = result == Some(run.cursor().steps);
-            if arrived(run)
-                || is_at_question(run)
-                || length(run) > before
-                || chaos_found_violation
-                || has_result
+            if arrived(run) || is_at_question(run) || length(run) > before || chaos_found_violation
             {
                 self.time.mode = Mode::Paused;
             }

@@ -7,7 +7,7 @@ use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, ClusterAction, Experiment, Mode, TimeAction, Timing};
 use paxos_view::view::log_status::leader;
 
-use crate::user::User;
+use crate::user::{FRAME, User};
 
 /// Opens the live cluster and runs it to `time`, in milliseconds.
 fn live_at(time: u64) -> User {
@@ -40,16 +40,20 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
     assert!(result.contains(&expected), "{context}: {result}");
 }
 
-/// Clicks the experiment's button, lets playback run until it pauses, and checks the result.
+/// Clicks the experiment's button, and checks that the result comes within ten seconds and that playback goes on.
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
     let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);
     let first_caption = user.page.experiment_caption().expect(&context).to_owned();
     assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     let before = user.events().len();
-    user.wait(10_000);
-    assert_eq!(user.page.time.mode, Mode::Paused, "{context}");
+    for _ in 0..10_000 / FRAME {
+        if user.page.experiment_caption() == Some(&first_caption) {
+            user.wait(FRAME);
+        }
+    }
     assert_result_is_true(user, experiment, &context);
+    assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     play_for(user, 4_000);
     let events = user.events().split_off(before);
     let sees = |words: &str| events.iter().any(|row| row.contains(words));
@@ -167,11 +171,24 @@ fn an_experiment_without_a_result_says_so() {
         .for_each(|name| user.remove(name));
     user.edit(ClusterAction::Experiment(Experiment::CrashLeader));
     user.wait(10_000);
-    assert_eq!(user.page.time.mode, Mode::Paused);
+    assert_eq!(user.page.time.mode, Mode::Playing);
     assert!(
         user.page
             .experiment_caption()
             .unwrap()
             .ends_with("no new leader had been elected.")
     );
+}
+
+#[test]
+fn the_cluster_keeps_running_when_the_crashed_leader_is_brought_back() {
+    let mut user = live_at(700);
+    user.edit(ClusterAction::Experiment(Experiment::CrashLeader));
+    user.wait(10_000);
+    let (label, action) = user.page.advice().moves.remove(0);
+    assert_eq!(label, "Bring A back");
+    user.act(action);
+    let back = user.time();
+    user.wait(5_000);
+    assert!(user.page.time.mode == Mode::Playing && user.time() > back);
 }

@@ -1,5 +1,5 @@
 //! Forecasts the result of a one-click experiment, such as crashing the leader, so that playback reaches the result
-//! within ten seconds and pauses there.
+//! within ten seconds.
 
 use crate::history::{Position, Run, RunId};
 use crate::simulation::Millis;
@@ -81,11 +81,10 @@ impl ExperimentForecast {
             .then_some(if is_over { &self.result } else { &self.intro })
     }
 
-    /// Returns the step at which to pause, and the pace that reaches it in `DURATION`, in virtual milliseconds per real
-    /// millisecond. Returns `None` once that step is reached.
-    pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
+    /// Returns the pace that reaches the result in `DURATION`, in virtual milliseconds per real millisecond. Returns
+    /// `None` once it is reached.
+    pub(super) fn pace(&self, run: &Run) -> Option<f64> {
         let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
-        (self.applies_to(run) && run.cursor().steps < self.end.steps)
-            .then_some((self.end.steps, pace))
+        (self.applies_to(run) && run.cursor().steps < self.end.steps).then_some(pace)
     }
 }

@@ -159,8 +159,8 @@ impl Build for Page {
         self.start_experiment(experiment);
     }
 
-    fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
-        self.tools.experiment.as_ref()?.ahead(run)
+    fn experiment_pace(&self, run: &Run) -> Option<f64> {
+        self.tools.experiment.as_ref()?.pace(run)
     }
 
     fn restore_challenge(&mut self, entry: &HistoryEntry) {
