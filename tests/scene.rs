@@ -11,7 +11,7 @@ use paxos_playground::base::{ProcessId, Roles};
 use paxos_playground::export::Film;
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{Place, Scenario, built_in};
-use paxos_playground::simulation::{Command, Millis};
+use paxos_playground::simulation::{Command, Millis, Selector};
 use paxos_playground::view::area::Area;
 use paxos_playground::view::description::Moment;
 use paxos_playground::view::element::Element;
@@ -411,4 +411,26 @@ fn a_crashed_card_says_down() {
     };
     assert!(!says_down(&run_until("one-boss", 10)));
     assert!(says_down(&run_until("one-boss", 100)));
+}
+
+#[test]
+fn switching_manual_delivery_brings_back_no_cross() {
+    let crosses = |run: &Run| {
+        let (layout, scene) = laid_out(run, (900.0, 500.0));
+        scene.crosses(layout.placement(&[]), run).children.len()
+    };
+    let drop_one = |run: &mut Run| {
+        let message = Selector::Id(run.cluster().under_way().next().unwrap().id);
+        run.apply(Command::Drop { message });
+    };
+    let mut run = run_until("hello", 1);
+    drop_one(&mut run);
+    assert_eq!(crosses(&run), 1);
+    run.run_until(Millis(100));
+    let mut run = run.in_hand().unwrap();
+    assert_eq!(crosses(&run), 0);
+    drop_one(&mut run);
+    assert_eq!(crosses(&run), 1);
+    run.apply(Command::Release { message: None });
+    assert_eq!(crosses(&run), 0);
 }

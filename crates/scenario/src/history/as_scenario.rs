@@ -2,6 +2,7 @@
 
 use crate::scenario::Played;
 use crate::scenario::{Asked, Limit, PlayError, Scenario, limits};
+use crate::simulation::Command;
 
 use super::Run;
 
@@ -33,7 +34,9 @@ impl Run {
     fn played_without_narration(&self) -> Result<Played, PlayError> {
         // Allow the same replay cost as for a saved session (`KEPT` means saved).
         let limit = Limit::of_events(limits::KEPT_EVENTS);
-        if self.cluster().is_in_hand() {
+        let ends_manual = |command: &Command| matches!(command, Command::Release { message: None });
+        if self.cluster().is_in_hand() && !self.commands().any(|(_, command)| ends_manual(command))
+        {
             // In manual delivery the user's actions become the script. If there are any, the original expectations no
             // longer apply, so `expected` replaces them with the actual outcome.
             let played =

@@ -53,6 +53,8 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) replayed: SharedQueue<Asked>,
     /// The running timers, ordered by when they fire.
     pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
+    /// The timers that are set under manual delivery, with their durations. They start when it ends.
+    pub(super) stopped_timers: Vec<(ProcessId, TimerName, Millis)>,
     /// The commands that wait for a message to be sent.
     pub(super) waiting: Waiting,
     /// The counter that orders things that are due at the same instant.
@@ -171,6 +173,7 @@ impl<P: Protocol> Cluster<P> {
             script: SharedQueue::default(),
             replayed: SharedQueue::default(),
             timers: BTreeMap::new(),
+            stopped_timers: Vec::new(),
             waiting: Waiting::default(),
             next_order: 0,
             initial_timers: 0,

@@ -79,7 +79,10 @@ impl<P: Protocol> Cluster<P> {
             }
             Command::Release { message: None } => {
                 let held = self.held().next().is_some();
-                require(self.network.hold || held, Refusal::NotHeld)
+                require(
+                    self.network.hold || self.network.hand || held,
+                    Refusal::NotHeld,
+                )
             }
             Command::Network { change } => {
                 let changed = self.network.changed(&change);
@@ -307,16 +310,26 @@ impl<P: Protocol> Cluster<P> {
         message: Option<Selector>,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
+        let was_manual = self.network.hand;
         let ids: Vec<MessageId> = match message {
             Some(message) => vec![self.find(message)?.id],
             None => {
                 self.network.hold = false;
+                if was_manual {
+                    self.end_manual_delivery();
+                }
                 self.record(events, Fact::AllReleased);
                 self.held().map(|envelope| envelope.id).collect()
             }
         };
         for id in ids {
             let mut envelope = self.take(Selector::Id(id))?;
+            // Manual delivery gave the message no delay.
+            if was_manual {
+                envelope.arrives = envelope
+                    .since
+                    .after(self.draw_delay(envelope.from, envelope.to));
+            }
             envelope.resume(self.now);
             let order = self.next_order();
             self.transit.put(envelope.clone(), order);
@@ -437,12 +450,13 @@ impl<P: Protocol> Cluster<P> {
     }
 }
 
-/// Returns whether a command affects when messages arrive, which has no meaning under manual delivery.
+/// Returns whether a command affects when messages arrive, which has no meaning under manual delivery. Releasing
+/// all messages is the exception, because it ends manual delivery.
 fn changes_timing(command: &Command) -> bool {
     matches!(
         command,
         Command::Hold { .. }
-            | Command::Release { .. }
+            | Command::Release { message: Some(_) }
             | Command::Delay { .. }
             | Command::Network { .. }
             | Command::Link { .. }

@@ -1,6 +1,7 @@
 //! Manual delivery, in which the user decides which message arrives next.
 //!
-//! Time is logical in this mode: nothing happens by itself, and each action takes one unit.
+//! Time is logical in this mode: nothing happens by itself, and each action takes one unit. Releasing all
+//! messages ends the mode, and the run continues in milliseconds.
 //!
 //! The public API calls this mode `hand` or `in_hand`. The *script* is the list of commands that are scheduled for
 //! later.
@@ -10,6 +11,9 @@ use crate::protocol::Protocol;
 
 use super::transit::Due;
 use super::{Cluster, Command, Event, MessageId, Millis, Selector};
+
+/// When manual delivery ends, the script's overdue commands follow each other at this interval.
+const OVERDUE_INTERVAL: Millis = Millis(350);
 
 impl<P: Protocol> Cluster<P> {
     /// Returns whether the run uses manual delivery ([`Network::hand`](super::Network::hand)).
@@ -84,6 +88,22 @@ impl<P: Protocol> Cluster<P> {
             false => Millis(0),
         };
         (at.max(earliest), order)
+    }
+
+    /// Ends manual delivery: starts the timers, and gives new times to the commands that were waiting for the user.
+    pub(super) fn end_manual_delivery(&mut self) {
+        self.network.hand = false;
+        for (process, name, after) in std::mem::take(&mut self.stopped_timers) {
+            self.set_timer(process, name, after);
+        }
+        let (now, script) = (self.now, self.script.remaining_mut());
+        // The network now decides what happens to each message.
+        script.retain(|((at, _), command)| *at >= now || command.message().is_none());
+        let mut next = now;
+        for ((at, _), _) in script.iter_mut().filter(|((at, _), _)| *at < now) {
+            (*at, next) = (next, next.after(OVERDUE_INTERVAL));
+        }
+        self.sort_script();
     }
 
     /// Under manual delivery, delivers the messages that processes have sent to themselves, as part of the current

@@ -77,8 +77,9 @@ pub struct Network {
     pub duplicate: Chance,
     /// Whether every message is held (paused in the network) as soon as it is sent, until a command releases it.
     pub hold: bool,
-    /// Whether the whole run uses manual delivery. No message arrives or is lost and no timer fires without a command,
-    /// and each action takes one unit of logical time. The other settings then have no effect.
+    /// Whether the run uses manual delivery. No message arrives or is lost and no timer fires without a command, and
+    /// each action takes one unit of logical time. The other settings have no effect until a command releases all
+    /// messages, which ends manual delivery.
     pub hand: bool,
 }
 

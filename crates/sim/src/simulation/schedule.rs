@@ -18,6 +18,10 @@ impl<P: Protocol> Cluster<P> {
             let due = (at.max(self.now), self.next_order());
             self.script.remaining_mut().push((due, command));
         }
+        self.sort_script();
+    }
+
+    pub(super) fn sort_script(&mut self) {
         if !self.script.remaining().is_sorted_by_key(|(due, _)| due) {
             self.script
                 .remaining_mut()

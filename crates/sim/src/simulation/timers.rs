@@ -121,12 +121,15 @@ impl<P: Protocol> Cluster<P> {
 
     /// Stops every timer of a process.
     pub(super) fn cancel_timers(&mut self, process: ProcessId) {
+        self.stopped_timers.retain(|timer| timer.0 != process);
         while let Some(&(name, _)) = self.process_mut(process).timers.last() {
             self.cancel_timer(process, name);
         }
     }
 
     fn cancel_timer(&mut self, process: ProcessId, name: TimerName) {
+        self.stopped_timers
+            .retain(|timer| (timer.0, timer.1) != (process, name));
         let machine = self.process_mut(process);
         // Canceling the retry timer also clears `backs_off`, the flag that this timer was shortened.
         machine.backs_off &= name != TimerName::RETRY;
@@ -140,7 +143,9 @@ impl<P: Protocol> Cluster<P> {
     /// action.
     pub(super) fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
         self.cancel_timer(process, name);
-        if !self.network.hand {
+        if self.network.hand {
+            self.stopped_timers.push((process, name, after));
+        } else {
             // Each timer gets its own order within its instant, so the keys of two timers never collide.
             let (at, order) = (self.now.after(after), self.next_order());
             self.timers.insert((at, order), (process, name));

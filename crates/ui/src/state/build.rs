@@ -151,6 +151,9 @@ pub trait Build {
         self.will_list_next_actions()
     }
 
+    /// Switches the shown run from manual to timed delivery.
+    fn end_manual_delivery(&mut self);
+
     /// Prepares the shown run for random faults.
     fn prepare_for_chaos(&mut self) {}
 

@@ -159,6 +159,8 @@ pub struct EditHistory {
     pub(super) redo_stack: Vec<UndoStep>,
     /// The run and the steps of each group of commands that were given together. Undo treats a group as one action.
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
+    /// The run, its number of steps and the number of edits, just after the user last turned on manual delivery.
+    pub(super) switched_to_manual: Option<((RunId, u64), usize)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
 }

@@ -211,6 +211,14 @@ impl Page {
         }
     }
 
+    /// Takes back the latest edit as a new edit with the label `what`, which can itself be undone.
+    pub(super) fn reverse_last_edit(&mut self, what: &str) {
+        let step = self.history.undo_stack.pop();
+        if let Some(back) = step.and_then(|step| self.restore(step)) {
+            self.record_edit(what.into(), back.target);
+        }
+    }
+
     pub(super) fn redo(&mut self) {
         if self.command_to_redo(&self.session.borrow()).is_some() {
             self.repeat_within_group(Run::redo);

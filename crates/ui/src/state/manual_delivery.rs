@@ -3,27 +3,37 @@
 //!
 //! The simulator calls this mode `in_hand`. An `Act` is one possible next action.
 
-use crate::history::Run;
+use crate::history::{Run, RunId};
 use crate::scenario::Scenario;
-use crate::simulation::{Command, Millis, Network};
+use crate::simulation::Command;
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
 use crate::view::ticks;
 
 use super::edition::has_tools;
-use super::forecast::is_fault;
 use super::new_run::Change;
 use super::new_run::has_paxos_servers;
 use super::{Build, DeliveryAction, Mode, Page};
 
 /// A run with more steps than this cannot switch to manual delivery, because switching replays all of them.
 const MAX_STEPS: u64 = 20_000;
-/// When the run switches to timed delivery, the user's proposals are repeated at this interval, in milliseconds.
-const PROPOSAL_INTERVAL: u64 = 350;
 
 /// Returns whether the run's script has commands on single messages, such as deliveries.
 pub(super) fn script_names_messages(run: &Run) -> bool {
     let mut script = run.scenario().script.iter();
     script.any(|(_, command)| command.message().is_some())
+}
+
+/// Turns the scenario of a run that has left manual delivery into one that is timed from the start. Timers and clients
+/// then act by themselves, so the script loses the actions that took their place.
+pub(super) fn make_timed(scenario: &mut Scenario) {
+    let setup = &mut scenario.setup;
+    (setup.network.hand, setup.extensions.is_loopback_off) = (false, false);
+    let has_workload = setup.workload.is_some();
+    scenario.keep_entries(&mut |_, command| match command {
+        Command::Timeout { .. } | Command::Release { .. } => false,
+        Command::Propose { .. } => !has_workload,
+        _ => command.message().is_none(),
+    });
 }
 
 impl Page {
@@ -92,64 +102,33 @@ impl Page {
                 true
             });
         }
+        self.history.switched_to_manual = Some(self.progress());
         self.stage.held_back = None;
         self.pause();
         self.feedback.live_region =
             "You are the network now: no message arrives until you deliver it.".into();
     }
 
-    /// Restarts the same cluster in timed delivery, with the same proposals.
+    /// Lets the network deliver by itself again, from the moment shown.
     fn switch_to_timed(&mut self) {
-        let mut scenario = Scenario::clone(&self.scenario());
-        let has_faults;
-        {
-            let session = self.session.borrow();
-            let run = session.run();
-            has_faults = run.commands().any(|(_, command)| is_fault(command));
-            // The new script has the user's proposals and then the old script's, at regular intervals.
-            let done = run.commands().map(|(_, command)| command);
-            let scripted = run.scenario().script.iter().map(|(_, command)| command);
-            let wanted = scripted.filter(|wanted| run.commands().all(|(_, done)| done != *wanted));
-            let all = Vec::from_iter(done.chain(wanted));
-            let is_proposal = |command: &Command| matches!(command, Command::Propose { .. });
-            // Proposals that the user made with nothing in between start together, and so still compete.
-            let is_given = |command: &Command| run.commands().any(|(_, given)| given == command);
-            let groups = all.chunk_by(|one, next| {
-                is_proposal(one)
-                    && is_proposal(next)
-                    && is_given(next)
-                    && one.process() != next.process()
-            });
-            // With a workload, the clients send their commands again by themselves, so leave those out.
-            let groups =
-                groups.filter(|group| is_proposal(group[0]) && scenario.setup.workload.is_none());
-            scenario.script = groups
-                .zip(0..)
-                .flat_map(|(group, place)| {
-                    group
-                        .iter()
-                        .map(move |&command| (Millis(place * PROPOSAL_INTERVAL), command.clone()))
-                })
-                .collect();
-            scenario.asked.clear();
-            // `settle` removes the processes that were meant to join later but never do. That may renumber the rest, so
-            // it must come after the script that names them is in place.
-            scenario.settle(&|name| self.takes_part(name));
+        // If nothing was done in manual delivery, the run that it was copied from continues, with its own timing.
+        if self.history.switched_to_manual == Some(self.progress()) {
+            self.reverse_last_edit("Manual delivery is off");
         }
-        scenario.setup.network = Network::default();
-        scenario.setup.extensions.is_loopback_off = false;
-        let change = Change {
-            why: match has_faults {
-                true => "Manual delivery is off, and the proposals start over without your faults.",
-                false => "Manual delivery is off, and the proposals start over.",
-            }
-            .into(),
-            because: "A manual run has no real timing",
-            summary: "From the beginning, with the same proposals.",
-        };
-        self.begin(scenario, Some(change));
-        // Start playback, so that the user sees the network deliver by itself.
-        self.time.mode = Mode::Playing;
+        if self.is_manual() {
+            self.end_manual_delivery();
+        }
+        if !self.is_manual() {
+            self.stage.held_back = None;
+            self.feedback.live_region = "Manual delivery is off.".into();
+            // Start playback, so that the user sees the network deliver by itself.
+            self.time.mode = Mode::Playing;
+        }
+    }
+
+    /// Returns a value that changes with each step and each edit.
+    fn progress(&self) -> ((RunId, u64), usize) {
+        (self.edit_count(), self.history.undo_stack.len())
     }
 
     /// Returns whether nothing more will happen without a command from the user.

@@ -17,6 +17,7 @@ use crate::simulation::Setup;
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
+use super::manual_delivery::make_timed;
 use super::undo_step::{Replaced, SavedState};
 use super::{Build, Mode, Page, Timing};
 
@@ -138,7 +139,10 @@ impl Page {
 
     /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
     /// old run stays in the session.
-    fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
+    fn begin_run(&mut self, mut scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
+        if edit.is_some() && self.session.borrow().run().has_left_manual() {
+            make_timed(&mut scenario);
+        }
         // An embed has no list of runs, so keep the old run only if Undo can return to it.
         let reachable = self.embed.is_none() || edit.is_some();
         // The notes carry over to the new run if it comes from an edit. If something else is opened, they stay with the

@@ -243,19 +243,3 @@ fn a_typed_value_is_among_the_next_actions() {
     // No typed value is left to propose.
     assert_eq!(user.page.prepared(), []);
 }
-
-#[test]
-fn leaving_manual_delivery_says_that_faults_are_left_out() {
-    for has_fault in [false, true] {
-        let mut user = five_acceptors();
-        user.act(Action::Delivery(DeliveryAction::Manual));
-        user.propose("P", "tea");
-        if has_fault {
-            user.crash("A");
-        }
-        user.act(Action::Delivery(DeliveryAction::Timed));
-        assert_eq!(user.has_notice("without your faults"), has_fault);
-        user.undo();
-        assert_eq!(is_up(&user, "A"), !has_fault);
-    }
-}

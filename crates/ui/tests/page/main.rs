@@ -14,6 +14,7 @@ mod flows;
 mod forecast;
 mod lessons;
 mod live;
+mod manual_switch;
 mod narrating;
 mod own_cluster;
 mod playback;

@@ -108,12 +108,16 @@ fn scenarios_can_be_rewound() {
 }
 
 #[test]
-fn leaving_manual_delivery_restarts_the_run_with_animation() {
+fn leaving_manual_delivery_continues_the_run_with_animation() {
     let mut user = User::open("");
     (0..4).for_each(|_| user.step());
     user.act(Action::Delivery(DeliveryAction::Manual));
     user.act(Action::Time(TimeAction::Play));
     user.wait_until("a value is learned", |user| user.learned().is_some());
+    let actions = user.time();
     user.act(Action::Delivery(DeliveryAction::Timed));
-    assert_eq!((user.time(), user.page.clock()), (0, Clock::Frames));
+    assert_eq!(
+        (user.time(), user.page.clock()),
+        (actions + 1, Clock::Frames)
+    );
 }

@@ -177,10 +177,11 @@ fn manual_delivery_is_turned_on_mid_run_and_off_again() {
         })
         .await;
         page.click_button("Manual delivery").await;
-        page.wait_until("a third run begins", async |page| {
-            page.run_count().await == 3
+        page.wait_until("the list of actions is gone", async |page| {
+            !page.has_button("Surprise me").await
         })
         .await;
-        assert!(!page.has_button("Surprise me").await);
+        assert_eq!(page.run_count().await, 2);
+        assert!(page.state().await.learned.is_some());
     });
 }

@@ -38,7 +38,12 @@ impl<P: Protocol + 'static> Run<P> {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.setup.extensions.is_loopback_off |= holds_own;
         scenario.setup.extensions.is_scripted = false;
-        scenario.setup.network = Network::in_hand();
+        // The delays and the chances of faults apply again when manual delivery ends.
+        scenario.setup.network = Network {
+            hold: false,
+            hand: true,
+            ..self.cluster().network()
+        };
         let plans = self.cluster().planned();
         let plans = plans.filter(|(_, _, command)| targets_processes_or_links(command));
         scenario.script = plans
@@ -60,6 +65,12 @@ impl<P: Protocol + 'static> Run<P> {
         Ok(mirror.run)
     }
 
+    /// Returns whether the run began in manual delivery and has left it by the position shown.
+    #[doc(hidden)]
+    pub fn has_left_manual(&self) -> bool {
+        self.scenario().setup.network.hand && !self.cluster().is_in_hand()
+    }
+
     /// Converts a run in manual delivery to a scenario whose script consists of exactly its actions.
     #[doc(hidden)]
     pub fn actions_as_script(&self) -> Scenario {
@@ -75,9 +86,9 @@ impl<P: Protocol + 'static> Run<P> {
         let mut actions = Vec::new();
         self.walk(to, |command, cluster, _| {
             let now = cluster.now();
-            // A refused command took no time and had no effect, so leave it out.
+            // A refused action took no time and had no effect, so leave it out.
             if let Some(command) = command
-                && (now > before || actions.is_empty())
+                && (now > before || actions.is_empty() || !cluster.is_in_hand())
             {
                 actions.push((now, self.with_message_by_ordinal(command.clone())));
             }

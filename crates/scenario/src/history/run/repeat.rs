@@ -22,8 +22,8 @@ pub struct GivenCommand {
 impl<P: Protocol + 'static> Run<P> {
     /// Returns the commands that the script and the user have given up to the cursor (the position shown), in order.
     pub fn given_commands(&self) -> Vec<GivenCommand> {
-        if self.cluster().is_in_hand() {
-            // In manual delivery (`is_in_hand`), the user triggers the script's commands, so the user's actions already
+        if self.scenario().setup.network.hand {
+            // In manual delivery (`hand`), the user triggers the script's commands, so the user's actions already
             // include them.
             let actions = self.actions(self.cursor()).into_iter();
             return actions
@@ -105,9 +105,9 @@ impl<P: Protocol + 'static> Run<P> {
     pub fn repeat(&mut self, other: &Self) -> Vec<(GivenCommand, Option<Refusal>)> {
         let mut skipped = Vec::new();
         let mut steps = MAX_STEPS;
-        // In manual delivery each action advances the clock itself, so a skipped action leaves no gap.
-        let is_manual = self.cluster().is_in_hand();
         for given in other.given_commands() {
+            // In manual delivery each action advances the clock itself, so a skipped action leaves no gap.
+            let is_manual = self.cluster().is_in_hand();
             let GivenCommand { at, mut command } = given.clone();
             // First take all steps before this millisecond, as the other run did.
             if let Some(before) = at.0.checked_sub(1).filter(|_| !is_manual) {
@@ -146,7 +146,7 @@ impl<P: Protocol + 'static> Run<P> {
                 Err(why) => skipped.push((given, Some(why))),
             }
         }
-        if !is_manual {
+        if !self.cluster().is_in_hand() {
             self.advance_within(other.cursor().time, &mut steps);
         }
         skipped

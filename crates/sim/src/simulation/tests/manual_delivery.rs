@@ -38,10 +38,14 @@ fn refused_command_takes_no_time_and_timing_commands_are_refused() {
         by: 5,
     };
     assert_eq!(sim.check(late), Err(Refusal::InHand));
-    assert_eq!(
-        sim.check(Command::Release { message: None }),
-        Err(Refusal::InHand)
-    );
+    for command in [
+        Command::Release {
+            message: Some(first),
+        },
+        Command::Hold { message: None },
+    ] {
+        assert_eq!(sim.check(command), Err(Refusal::InHand));
+    }
     assert_eq!(sim.cluster.now(), Millis(1));
 }
 
@@ -127,4 +131,25 @@ fn messages_to_self_arrive_within_the_same_action() {
     assert_eq!(sim.cluster.in_flight().count(), 0);
     let promised = sim.cluster.process(sim.id('P')).unwrap().node.acceptor();
     assert!(promised.unwrap().promised().is_some());
+}
+
+#[test]
+fn releasing_all_messages_starts_the_timers() {
+    let mut sim = sim_with("PABCL", |setup| {
+        (setup.network, setup.retry.backoff) = (Network::in_hand(), Backoff::Fixed);
+    });
+    sim.propose('P', "Hello");
+    for to in ['A', 'B'] {
+        let message = sim.nth(Kind::Prepare, 'P', to, 1);
+        sim.apply(Command::Drop { message });
+    }
+    sim.apply(Command::Release { message: None });
+    assert!(!sim.cluster.is_in_hand());
+    let [prepare] = Vec::from_iter(sim.cluster.in_flight())[..] else {
+        panic!("one Prepare is left");
+    };
+    assert!(prepare.arrives > sim.cluster.now());
+    while sim.cluster.step(&mut sim.events) {}
+    assert_eq!(sim.learned('L'), Some("Hello"), "P's timer has fired");
+    assert!(sim.events.is_sorted_by_key(|event| event.at));
 }

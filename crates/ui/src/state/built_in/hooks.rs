@@ -9,7 +9,7 @@ use crate::compare::{Side, Standing, differing};
 use crate::history::{Run, RunId};
 use crate::protocol::{AnyMutation, ProtocolName};
 use crate::scenario::{About, Narration, Scenario};
-use crate::simulation::{Cluster, Millis, Names, Roles, Setup};
+use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
 use crate::state::{Action, Advice, Build, Experiment, HistoryEntry, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::barriers::talk;
@@ -153,6 +153,12 @@ impl Build for Page {
 
     fn will_list_next_actions(&self) -> bool {
         self.is_manual()
+    }
+
+    fn end_manual_delivery(&mut self) {
+        self.do_command(Command::Release { message: None });
+        // The scenario's end was set for other times than these.
+        self.time.past_end = true;
     }
 
     fn run_experiment(&mut self, experiment: Experiment) {

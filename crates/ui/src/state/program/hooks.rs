@@ -298,6 +298,10 @@ impl Build for Page {
         self.will_list_next_actions() && !self.is_scripted()
     }
 
+    fn end_manual_delivery(&mut self) {
+        self.restart_timed();
+    }
+
     /// An example may open in manual delivery without the user having chosen that.
     fn prepare_for_chaos(&mut self) {
         self.reduce_delivery(DeliveryAction::Timed);

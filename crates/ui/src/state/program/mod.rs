@@ -26,6 +26,7 @@ mod queues;
 mod report;
 mod runner;
 mod tasks;
+mod timed;
 mod undo;
 mod verdict;
 mod violation;

@@ -82,8 +82,13 @@ impl Scene {
 
     /// Draws a cross for each message that was just lost.
     pub fn crosses<P: Protocol>(&self, placement: Placement, run: &Run<P>) -> Element {
-        let recent = run.events().iter().rev();
-        let recent = recent.take_while(|event| run.cluster().now().since(event.at).0 < CROSS_TIME);
+        let cluster = run.cluster();
+        // In manual delivery a unit of time is a whole action, so only the latest action's losses are recent. When it
+        // ends, by a release of all messages, its losses are not.
+        let time = if cluster.is_in_hand() { 1 } else { CROSS_TIME };
+        let recent = run.events().iter().rev().take_while(|event| {
+            cluster.now().since(event.at).0 < time && !matches!(event.fact, Fact::AllReleased)
+        });
         let ways = recent.filter_map(|event| match &event.fact {
             Fact::Lost { envelope, why } => {
                 self.way_until_lost(placement, envelope, (event.at, *why))
