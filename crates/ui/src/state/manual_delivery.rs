@@ -5,7 +5,6 @@
 
 use crate::history::{Run, RunId};
 use crate::scenario::Scenario;
-use crate::simulation::Command;
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
 use crate::view::ticks;
 
@@ -21,19 +20,6 @@ const MAX_STEPS: u64 = 20_000;
 pub(super) fn script_names_messages(run: &Run) -> bool {
     let mut script = run.scenario().script.iter();
     script.any(|(_, command)| command.message().is_some())
-}
-
-/// Turns the scenario of a run that has left manual delivery into one that is timed from the start. Timers and clients
-/// then act by themselves, so the script loses the actions that took their place.
-pub(super) fn make_timed(scenario: &mut Scenario) {
-    let setup = &mut scenario.setup;
-    (setup.network.hand, setup.extensions.is_loopback_off) = (false, false);
-    let has_workload = setup.workload.is_some();
-    scenario.keep_entries(&mut |_, command| match command {
-        Command::Timeout { .. } | Command::Release { .. } => false,
-        Command::Propose { .. } => !has_workload,
-        _ => command.message().is_none(),
-    });
 }
 
 impl Page {

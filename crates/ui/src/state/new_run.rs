@@ -17,7 +17,6 @@ use crate::simulation::Setup;
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
-use super::manual_delivery::make_timed;
 use super::undo_step::{Replaced, SavedState};
 use super::{Build, Mode, Page, Timing};
 
@@ -60,6 +59,19 @@ pub(super) fn has_paxos_servers(setup: &Setup) -> bool {
             .processes
             .iter()
             .any(|spec| spec.roles.proposer && spec.roles.acceptor)
+}
+
+/// Turns the scenario of a run that has left manual delivery into one that is timed from the start. Timers and clients
+/// then act by themselves, so the script loses the actions that took their place.
+fn make_timed(scenario: &mut Scenario) {
+    let setup = &mut scenario.setup;
+    (setup.network.hand, setup.extensions.is_loopback_off) = (false, false);
+    let has_workload = setup.workload.is_some();
+    scenario.keep_entries(&mut |_, command| match command {
+        Command::Timeout { .. } | Command::Release { .. } => false,
+        Command::Propose { .. } => !has_workload,
+        _ => command.message().is_none(),
+    });
 }
 
 impl Page {
