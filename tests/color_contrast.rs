@@ -90,3 +90,37 @@ fn the_contrast_formula_gives_the_wcag_reference_values() {
     assert!((contrast(0x00_00_00, 0xff_ff_ff) - 21.0).abs() < 1e-9);
     assert!((contrast(0x77_77_77, 0xff_ff_ff) - 4.48).abs() < 0.005);
 }
+
+#[test]
+fn the_text_of_a_crashed_card_has_enough_contrast_with_its_slots() {
+    let css = include_str!("../www/style.css");
+    let after = |text: &'static str, start: &str| text.split_once(start).unwrap().1;
+    let color = |name: &str, scheme: usize| {
+        let pair = after(
+            after(css, ".detailed.down {"),
+            &format!("--{name}: light-dark(#"),
+        );
+        u32::from_str_radix(&pair[9 * scheme..][..6], 16).unwrap()
+    };
+    let opacity = after(css, ".detailed.down .slot { opacity: ");
+    let opacity: f64 = opacity.split_once(';').unwrap().0.parse().unwrap();
+    for (scheme, hue) in (0..2).flat_map(|scheme| (0..6).map(move |hue| (scheme, hue))) {
+        let (card, tint) = (
+            color("card", scheme),
+            colors()[&format!("hue-bg{hue}")][scheme],
+        );
+        let mix = |shift: u32| {
+            let [card, tint] = [card, tint].map(|it| f64::from(it >> shift & 0xff));
+            ((card + (tint - card) * opacity) as u32) << shift
+        };
+        for text in ["ink", "soft"] {
+            let ratio = contrast(color(text, scheme), mix(16) | mix(8) | mix(0));
+            assert!(
+                ratio >= 4.5,
+                "{text} on hue {hue}, scheme {scheme}: {ratio:.2}"
+            );
+        }
+    }
+    // Dimming the whole card would turn it gray on gray.
+    assert!(css.contains(".process.dim:not(.detailed.down) {"));
+}

@@ -229,3 +229,65 @@ fn first_vote_protocol_shows_only_its_own_rules() {
         }
     });
 }
+
+/// Waits until `panel` is the only one that is shown, and has at least 100 px between the stage and the playback bar.
+async fn wait_for_only(page: &Page, panel: &str) {
+    let script = format!(
+        "const box = it => document.querySelector(it)?.getBoundingClientRect();
+        const shown = ['.acts', '.timeline', '.details', '.settings'].filter(it => box(it)?.height);
+        const {{ top, bottom }} = box('{panel}') ?? {{}}, end = box('.controls')?.top ?? innerHeight;
+        return shown.join() == '{panel}' && box('svg.stage').top >= 0 && Math.min(bottom, end) - top >= 100"
+    );
+    page.wait_until(panel, async |page| page.eval(&script).await)
+        .await;
+}
+
+#[test]
+fn a_phone_shows_one_panel_at_a_time_below_the_stage() {
+    browser_test(async |page| {
+        for (width, height) in [(390, 844), (360, 740)] {
+            // A low phone has no room for Manual beside the panels that a test begins with.
+            page.set_viewport(390, 844).await;
+            page.open("?speed=5").await;
+            page.click_button("Manual delivery").await;
+            wait_for_only(&page, ".acts").await;
+            page.set_viewport(width, height).await;
+            for (button, panel) in [
+                ("Diagram", ".timeline"),
+                ("Rules", ".details"),
+                ("Diagram", ".timeline"),
+                ("Settings", ".settings"),
+                ("Diagram", ".timeline"),
+                ("Diagram", ".acts"),
+            ] {
+                page.click_in_menu("More", button).await;
+                wait_for_only(&page, panel).await;
+            }
+            page.clear_storage().await;
+            page.open("").await;
+            page.open_lesson("Hello", "hello").await;
+            page.click_in_menu("More", "Diagram").await;
+            wait_for_only(&page, ".timeline").await;
+            page.clear_storage().await;
+        }
+    });
+}
+
+#[test]
+fn publish_is_in_view_below_the_text() {
+    browser_test(async |page| {
+        const IS_IN_VIEW: &str =
+            "const box = it => document.querySelector(it)?.getBoundingClientRect();
+            return box('.script .primary')?.bottom <= box('.side')?.bottom";
+        for (width, height) in [(680, 800), (360, 740)] {
+            page.set_viewport(width, height).await;
+            page.open_front_page().await;
+            page.click_button("Put a run in your post").await;
+            page.wait_until("Publish is in view", async |page| {
+                page.eval(IS_IN_VIEW).await
+            })
+            .await;
+            page.clear_storage().await;
+        }
+    });
+}

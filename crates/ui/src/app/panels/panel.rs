@@ -8,15 +8,17 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::tabs::TABS;
-use crate::app::browser::dom::{closest, find, reveal};
+use crate::app::browser::dom::{closest, find, reveal, window_size};
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::storage::{read, write};
 use crate::app::parts::PARTS;
-use crate::app::state::{Build, Page};
+use crate::app::state::{Action, Build, Dispatch, Page, ViewAction};
 use crate::app::widgets::menu::opener;
 
 /// The storage key for which panels are open on the sandbox screen, saved as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";
+/// The widest window in which the style sheet puts the panels below the stage, in pixels.
+const ONE_COLUMN: f64 = 860.0;
 
 /// Returns whether the user left the panel with this name open.
 pub fn was_open(word: &str) -> bool {
@@ -89,6 +91,47 @@ pub fn use_panel(page: &Page) -> OpenPanel {
         move || drop(listener)
     });
     panel
+}
+
+/// In a window with one column, closes the other panels when one opens. The list of next actions stays open, and the
+/// style sheet hides it behind any other panel.
+#[hook]
+pub fn use_one_panel(page: &Page, panel: &OpenPanel, dispatch: &Dispatch) {
+    let open = [
+        page.shows_diagram(),
+        page.panels.text,
+        page.panels.details,
+        panel.get().is_some_and(|open| open != Panel::HiddenCheck),
+        page.lists_next_actions(),
+    ];
+    let before = use_mut_ref(|| open);
+    let (panel, dispatch) = (panel.panel.setter(), dispatch.clone());
+    let is_embedded = page.embed.is_some();
+    use_effect_with(open, move |open| {
+        let before = before.replace(*open);
+        let Some(newest) = (0..open.len()).find(|&index| open[index] && !before[index]) else {
+            return;
+        };
+        // A line of a script can open the diagram, which must not take the text away from its writer.
+        if is_embedded
+            || window_size().0 > ONE_COLUMN
+            || find::<HtmlElement>(".script textarea:focus").is_some()
+        {
+            return;
+        }
+        let closes = |index: usize| index != newest && before[index];
+        let views = [
+            ViewAction::ShowDiagram,
+            ViewAction::ShowText,
+            ViewAction::ShowDetails,
+        ];
+        for (_, show) in views.iter().enumerate().filter(|(index, _)| closes(*index)) {
+            dispatch.dispatch(Action::View(show(false)));
+        }
+        if closes(views.len()) && open[views.len()] {
+            panel.set(None);
+        }
+    });
 }
 
 /// Hides the model checker when its counterexample opens as a lesson, and shows it again in the sandbox.

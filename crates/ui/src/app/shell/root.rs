@@ -18,7 +18,7 @@ use crate::app::log_table::legend::legend;
 use crate::app::log_table::{TablePlace, log_stage::stage_of, use_table_place};
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
-use crate::app::panels::panel::{OpenPanel, Panel, use_panel};
+use crate::app::panels::panel::{OpenPanel, Panel, use_one_panel, use_panel};
 use crate::app::panels::settings::settings;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::tabs;
@@ -51,6 +51,7 @@ fn App(props: &AppProps) -> Html {
     let panel = use_panel(&page);
     let place = use_table_place(&page);
     let dispatch = page.dispatcher();
+    use_one_panel(&page, &panel, &dispatch);
     let alone = page.embed.is_none();
     use_presentation_keys(&page);
     use_full_screen(page.teaching.presents, &dispatch);

@@ -40,11 +40,11 @@ pub const STYLE: &str = concat!(table!(light), "\
 .learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
 .mark{fill:none;stroke:#855c00;stroke-width:3}
 .server .disc,.heartbeat .heading,.grant .heading{display:none}.leader .ring{fill:currentColor}.leader .who{fill:#fff}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
-.process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot,.down .vote{opacity:.4}
+.process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot{opacity:.1}.down .vote{opacity:.4}
 .timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
 .links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-dasharray:3 7}
 .bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#b3a68c}.stones{stroke:#e4dbc8;stroke-dasharray:22 2}
-.quorum path{paint-order:stroke;stroke-width:4}.forming{stroke:currentColor;stroke-dasharray:3 4}.rival,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
+.quorum path{paint-order:stroke;stroke-width:4}.chosen+.rival{opacity:.7}.forming{stroke:currentColor;stroke-dasharray:3 4}.rival,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c;stroke-dasharray:none}
 .forming.hue-0{fill:#e6f0f9}.forming.hue-1{fill:#fbeadf}.forming.hue-2{fill:#f1e9f9}.forming.hue-3{fill:#e0f3ef}.forming.hue-4{fill:#fae6ef}.forming.hue-5{fill:#f2f1d8}
 .chosen,.threads rect{fill:#fff3cf;stroke:#d9a520;stroke-width:2;stroke-dasharray:none}.tag .plate{stroke:currentColor}.tag text{font-size:12px}
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
