@@ -107,7 +107,7 @@ pub fn Stage(props: &StageProps) -> Html {
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
     // `written` lists the areas that already have text. Each overlay avoids them, and then adds its own areas.
-    let retries = overlays::timers(page, cluster, frame, figures, &scene.written);
+    let retries = overlays::timers(page, cluster, frame, figures, &scene);
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));

@@ -16,6 +16,7 @@ use crate::view::description::{Described, Moment, Placement};
 use crate::view::face::{Tint, card};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
+use crate::view::scene::Scene;
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
@@ -67,14 +68,14 @@ pub(super) fn fields(
     cluster.processes().filter_map(field).collect()
 }
 
-/// Returns the area of each running retry timer's text, and its due time. `written` has the areas to avoid. No timers
+/// Returns the area of each running retry timer's text, and its due time. It avoids what the `scene` shows. No timers
 /// are shown outside the sandbox, in a large cluster without captions, or for servers in a circle.
 pub(super) fn timers(
     page: &Page,
     cluster: &Cluster,
     frame: Frame,
     figures: &[(Point, Shape)],
-    written: &[Area],
+    scene: &Scene,
 ) -> Vec<(Area, f64)> {
     if !page.is_sandbox() || !frame.has_captions() || frame.has_ring() {
         return Vec::new();
@@ -90,15 +91,23 @@ pub(super) fn timers(
             1.0
         };
         let y = at.y + side * (shape.half_height() + h + 4.0);
-        // A quorum's label may already be in that place. Then the timer moves further out, or to the other side.
+        // A process or a label may already be in that place. Then the timer moves further out, or to the other side.
         let places = [y, y + side * 24.0, 2.0 * at.y - y].map(|y| Area {
             at: Point { y, ..at },
             w,
             h,
         });
-        let is_free =
-            |area: &Area| area.at.y >= h && written.iter().all(|other| area.covers(other) == 0.0);
-        Some((places.into_iter().find(is_free)?, due.0 as f64))
+        let is_free = |area: &Area| {
+            let nodes = figures.iter().map(|&figure| Area::around(figure));
+            let mut taken = nodes.chain(scene.written.iter().copied());
+            (h..frame.height - h).contains(&area.at.y)
+                && taken.all(|other| area.covers(&other) == 0.0)
+        };
+        let free = places.into_iter().filter(is_free);
+        Some((
+            free.min_by_key(|area| scene.is_on_wall(area))?,
+            due.0 as f64,
+        ))
     };
     cluster.processes().filter_map(timer).collect()
 }

@@ -47,7 +47,7 @@ const INITIAL_SHARE: f64 = 0.4;
 const STEPS: i32 = 32;
 /// The preferred position is at least this fraction of the link away from both ends.
 const END_MARGIN: f64 = 0.08;
-/// The clearance around a message in pixels, which includes its arrowhead.
+/// The least clearance around a message, in pixels.
 const GAP: f64 = 5.0;
 
 /// With more messages than this, markers are not moved aside for a label.
@@ -73,7 +73,7 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for index in with_held(true).chain(with_held(false)) {
         // Place its marker, without a label.
-        layout.place(index, false);
+        layout.place(index, None);
         let is_alike = |group: &&mut Vec<usize>| messages[group[0]].alike == messages[index].alike;
         match groups.iter_mut().find(is_alike) {
             Some(group) => group.push(index),
@@ -85,14 +85,15 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         (0..groups.len()).min_by_key(|&group| -messages[groups[group][0]].half.0 as i32)
     {
         let group = groups.remove(widest);
-        if !group.iter().any(|&index| layout.place(index, true))
+        if !group.iter().any(|&index| layout.place_apart(index))
+            && !group.iter().any(|&index| layout.place(index, Some(GAP)))
             && messages.len() <= MAX_TO_REARRANGE
         {
             group.iter().any(|&index| layout.make_room(index));
         }
     }
     for index in 0..messages.len() {
-        layout.place(index, true);
+        layout.place_apart(index);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,
@@ -130,11 +131,16 @@ pub(crate) fn nearest_free(area: Area, taken: &[Area], size: (f64, f64)) -> Opti
 }
 
 impl Layout<'_> {
-    /// Moves a message to the nearest free position, with its label if `labelled` is set, and returns whether there is
-    /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where
-    /// it covers the least.
-    fn place(&mut self, index: usize, labelled: bool) -> bool {
-        let message = &self.messages[index];
+    /// Labels a message far enough from the others for an arrowhead, which is almost as long as half a label is high.
+    fn place_apart(&mut self, index: usize) -> bool {
+        self.place(index, Some(self.messages[index].half.1.max(GAP)))
+    }
+
+    /// Moves a message to the nearest free position, and returns whether there is one. With `label_gap`, it shows its
+    /// label at that distance from other messages. If no position is free, a request for a label changes nothing, and a
+    /// marker takes the position where it covers the least.
+    fn place(&mut self, index: usize, label_gap: Option<f64>) -> bool {
+        let (message, labelled) = (&self.messages[index], label_gap.is_some());
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
         let home = if message.share > 0.0 {
             within(message.share, END_MARGIN, 1.0 - END_MARGIN)
@@ -151,7 +157,7 @@ impl Layout<'_> {
             if !(0.0..=1.0).contains(&share) || labelled && !area.is_inside(self.size) {
                 continue;
             }
-            let covered = self.covered(index, area.grown(GAP));
+            let covered = self.covered(index, area, label_gap.unwrap_or(GAP));
             if covered == 0.0 {
                 self.placed[index] = Some((area, labelled));
                 return true;
@@ -178,22 +184,46 @@ impl Layout<'_> {
             .iter()
             .for_each(|&marker| self.placed[marker] = None);
         let fits =
-            self.place(index, true) && markers.iter().all(|&marker| self.place(marker, false));
+            self.place(index, Some(GAP)) && markers.iter().all(|&marker| self.place(marker, None));
         if !fits {
             self.placed = before;
         }
         fits
     }
 
-    /// Returns how many square pixels of other things this message would cover.
-    fn covered(&self, index: usize, area: Area) -> f64 {
+    /// Returns how many square pixels of other things this message would cover, if it keeps `gap` from other messages.
+    fn covered(&self, index: usize, area: Area, gap: f64) -> f64 {
         let others = self.placed.iter().enumerate();
         let others = others
             .filter_map(|(other, placed)| Some(&placed.as_ref().filter(|_| other != index)?.0));
-        self.taken
-            .iter()
-            .chain(others)
-            .map(|other| area.covers(other))
-            .sum()
+        let (near, far) = (area.grown(GAP), area.grown(gap));
+        let taken = self.taken.iter().map(|other| near.covers(other));
+        taken.chain(others.map(|other| far.covers(other))).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn labels_leave_room_for_an_arrowhead_between_them() {
+        let message = |alike, y| Resting {
+            way: Way {
+                start: Point { x: 100.0, y },
+                end: Point {
+                    x: 100.0,
+                    y: y + 64.0,
+                },
+            },
+            half: (50.0, 13.0),
+            alike,
+            held: false,
+            share: 0.5,
+        };
+        let poses = poses(&[message(0, 50.0), message(1, 82.0)], &[], (400.0, 400.0));
+        assert!(poses.iter().all(|pose| pose.below == 0));
+        // An arrowhead is 11 pixels long.
+        assert!(poses[1].at.y - poses[0].at.y > 26.0 + 11.0, "{poses:?}");
     }
 }

@@ -55,6 +55,12 @@ impl Scene {
         shares.map(|share| way.at(share)).find(is_clear)
     }
 
+    /// Returns whether the straight wall of a partition runs through an area.
+    pub fn is_on_wall(&self, area: &Area) -> bool {
+        let mut pieces = self.wall.iter().flat_map(|wall| wall.areas());
+        pieces.any(|piece| area.covers(&piece) > 0.0)
+    }
+
     /// Returns the part of its path that a message traveled before it was lost at this time. Returns `None` if its
     /// sender or receiver is not on the stage, or if the path has no room for a cross.
     pub fn way_until_lost<M>(
