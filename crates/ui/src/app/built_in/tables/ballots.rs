@@ -91,6 +91,16 @@ pub(super) fn ballots(
     };
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
     let source = |means: &String| html! { <span><i class="source" /><bdi>{ look.prose(means) }</bdi></span> };
+    // A vote shows its value, so only the dots and crosses need a key.
+    let needs_key = |mark| {
+        matches!(mark, Mark::Ring | Mark::Cross)
+            && rows
+                .iter()
+                .flat_map(|row| &row.cells)
+                .any(|cell| cell.mark == mark)
+    };
+    let keys = table.legend.iter().filter(|(mark, _)| needs_key(*mark));
+    let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ means }</span> });
     let left_out =
         (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
     let heads = match table.columns.is_empty() {
@@ -101,7 +111,7 @@ pub(super) fn ballots(
         head: (html! { <span class="unseen">{ "acceptor" }</span> }, heads),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
-        legend: table.source.iter().map(source).collect(),
+        legend: keys.chain(table.source.iter().map(source)).collect(),
         ..Grid::default()
     };
     let has_long_names = rows
