@@ -98,7 +98,7 @@ fn the_live_cluster_offers_experiments_and_short_panels() {
                 .await
         })
         .await;
-        page.button("Play").await;
+        page.click_button("Pause").await;
         for (panel, content) in [("Settings", ".settings"), ("Rules", ".rules")] {
             page.click_button(panel).await;
             page.center_of(content).await;
