@@ -11,13 +11,13 @@ use paxos_playground::base::{ProcessId, Roles};
 use paxos_playground::export::Film;
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{Place, Scenario, built_in};
-use paxos_playground::simulation::{Command, Millis, Selector};
+use paxos_playground::simulation::{Command, Millis, Names, Selector};
 use paxos_playground::view::area::Area;
 use paxos_playground::view::description::Moment;
 use paxos_playground::view::element::Element;
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::Point;
-use paxos_playground::view::scene::{Extent, Focus, Layer, Layout, Scene, Stage};
+use paxos_playground::view::scene::{Extent, Focus, Item, Layer, Layout, Scene, Stage};
 use paxos_playground::view::server::caption_area;
 
 fn run_until(id: &str, until: u64) -> Run {
@@ -108,7 +108,10 @@ fn small_cards_show_their_labels_and_the_displaced_value() {
         let labels = texts(&scene, "label");
         for word in ["promised", "voted"] {
             assert_eq!(
-                labels.iter().filter(|it| *it == word).count(),
+                labels
+                    .iter()
+                    .filter(|it| it.split(' ').next() == Some(word))
+                    .count(),
                 3,
                 "{size:?}: {labels:?}"
             );
@@ -393,7 +396,9 @@ fn the_stage_has_one_emphasis_at_a_time() {
             };
             // An emphasis is an outline around a quorum, or a line from a proposer to the vote that it adopts.
             let emphases = count(Layer::Quorums, None) + count(Layer::Threads, Some("line"));
-            assert!(emphases <= 1, "{id} at {}", run.cursor().time);
+            // Two chosen values are one emphasis with two outlines.
+            let most = 1 + usize::from(scene.is_split);
+            assert!(emphases <= most, "{id} at {}", run.cursor().time);
             emphasized += emphases;
         }
         // A duel chooses nothing and never stalls.
@@ -433,4 +438,77 @@ fn switching_manual_delivery_brings_back_no_cross() {
     assert_eq!(crosses(&run), 1);
     run.apply(Command::Release { message: None });
     assert_eq!(crosses(&run), 0);
+}
+
+#[test]
+fn both_quorums_of_two_chosen_values_are_outlined_and_named() {
+    let run = run_until("why-promise", 60_000);
+    for size in [(920.0, 660.0), (680.0, 410.0), (390.0, 450.0)] {
+        let scene = scene(&run, size);
+        let outlines = drawn(&scene, Layer::Quorums);
+        assert_eq!(outlines.iter().filter(|it| it.tag == "path").count(), 2);
+        let tags: String = drawn(&scene, Layer::Tags)
+            .iter()
+            .map(|it| &*it.text)
+            .collect();
+        assert_eq!(tags, "World is chosen Hello is chosen too ", "{size:?}");
+    }
+}
+
+#[test]
+fn a_vote_shows_its_ballot_at_every_size() {
+    let mut forms = Vec::new();
+    for (acceptors, value) in [
+        (3, "Tuesday"),
+        (5, "a value that is rather long"),
+        (9, "banana"),
+        (16, "tea"),
+    ] {
+        let scenario = crate::stage_layout::scenario_with(2, acceptors, 1, "", value);
+        let mut run = Run::new(Arc::new(scenario)).unwrap();
+        while run.step() {
+            for size in [
+                (1280.0, 620.0),
+                (680.0, 400.0),
+                (900.0, 300.0),
+                (390.0, 470.0),
+            ] {
+                let (layout, scene) = laid_out(&run, size);
+                forms.extend(
+                    layout
+                        .frame
+                        .cards()
+                        .map(|cards| cards.form)
+                        .filter(|it| !forms.contains(it)),
+                );
+                let names = Names::new(&run.scenario().setup, run.cluster());
+                for (id, process) in run.cluster().processes() {
+                    let Some(vote) = process.node.acceptor().and_then(|it| it.vote()) else {
+                        continue;
+                    };
+                    let is_own =
+                        |item: &&Item| item.index == id.0 && item.layer >= Layer::Processes;
+                    let own = scene
+                        .items
+                        .iter()
+                        .filter(is_own)
+                        .flat_map(|item| parts(&item.drawing));
+                    let text: String = own.map(|it| &*it.text).collect();
+                    let (ballot, has_card) = (
+                        names.ballot_text(vote.ballot),
+                        layout.frame.cards().is_some(),
+                    );
+                    // A card shows the ballot after the promise. A caption may share it with the promise.
+                    let promised = process.node.acceptor().unwrap().promised();
+                    let least = 1 + usize::from(has_card && promised == Some(vote.ballot));
+                    let shows_vote = has_card || text.contains(&value[..1]) && text.len() > 3;
+                    assert!(
+                        !shows_vote || text.matches(&ballot).count() >= least,
+                        "{size:?}: {text}"
+                    );
+                }
+            }
+        }
+    }
+    assert_eq!(forms.len(), 5, "{forms:?}");
 }

@@ -57,6 +57,7 @@ pub use protocols::multi::{ledger, log_status, log_table, server};
 #[doc(hidden)]
 pub use protocols::registry;
 pub use quorums::{floor, outlines, partial_quorums, thread};
+pub(crate) use text::progress;
 pub use text::{acts, counts, events, narration, pseudocode, terms, title, wrong_line};
 #[doc(hidden)]
 pub use text::{broadcasts, commentary, ticks, verbatim};

@@ -34,7 +34,7 @@ fn front_page_has_its_heading_buttons_and_links_and_passes_axe() {
         let heading: String = page
             .eval("return document.querySelector('#front h1').innerText.replace(/\\s+/g, ' ')")
             .await;
-        assert_eq!(heading, "Three machines. One value. Try to break it.");
+        assert_eq!(heading, "Five machines. One value. Try to break it.");
         for button in ["Show me", "Challenge me", "Let me build"] {
             assert!(page.has_button(button).await, "{button}");
         }

@@ -110,7 +110,7 @@ fn session_can_be_operated_by_roles_and_names_alone() {
         wait_for_role(&page, "button", "A, acceptor").await;
         page.click_button("Next").await;
         wait_for_role(&page, "heading", "Chosen by two").await;
-        let voted = "A, acceptor, promised 1.P, voted “Hello”";
+        let voted = "A, acceptor, promised 1.P, voted “Hello” in 1.P";
         wait_for_role(&page, "button", voted).await;
         page.click_button(voted).await;
         wait_for_role(&page, "heading", "A").await;

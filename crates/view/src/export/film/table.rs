@@ -88,11 +88,9 @@ impl Grid {
     /// Creates a grid whose columns have room for this table's texts, with as many of them as fit in `room` pixels.
     pub fn fitting(setup: &Setup, table: &Table, room: f64) -> Self {
         let cells = table.rows.iter().flat_map(|row| &row.cells);
-        let cells =
-            cells.map(|it| width(&it.text, FONT_SIZE).max(phrase_width(&it.detail, FONT_SIZE)));
+        let cells = cells.map(|it| width(&it.text, FONT_SIZE).max(ballot_width(&it.detail)));
         let labels = table.columns.iter();
-        let labels =
-            labels.map(|it| width(&it.summary, FONT_SIZE).max(phrase_width(&it.title, FONT_SIZE)));
+        let labels = labels.map(|it| width(&it.summary, FONT_SIZE).max(ballot_width(&it.title)));
         let least = cells.chain(labels).fold(44.0, f64::max) + 16.0;
         let names = table
             .rows
@@ -411,7 +409,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
     let corner = h.min(12.0) * 0.6;
     // A pale box is translucent and would take on the color of its column, so put an opaque plate behind it.
     let plate = matches!(cell.mark, Mark::Pale | Mark::Framed);
-    let detail = match phrase_width(&cell.detail, FONT_SIZE) <= 2.0 * w + 6.0 {
+    let detail = match ballot_width(&cell.detail) <= 2.0 * w + 6.0 {
         true => cell.detail.clone(),
         false => phrase![fit(&cell.detail.to_string(), 2.0 * w)],
     };
@@ -429,4 +427,9 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
             &text,
         ))
         .with_all(has_detail.then(|| phrase_line(hues, "note", row(8.0), &detail)))
+}
+
+/// Returns the width of a heading or a detail, whose ballot may be drawn in either font.
+fn ballot_width(text: &Phrase) -> f64 {
+    phrase_width(text, FONT_SIZE).max(width(&text.to_string(), FONT_SIZE))
 }

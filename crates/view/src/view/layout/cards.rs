@@ -135,7 +135,7 @@ impl Form {
     /// Returns the width and height of an acceptor's card, and the height of each extra row.
     fn acceptor(self) -> (f64, f64, f64) {
         match self {
-            Form::Wide => (222.0, 80.0, 31.0),
+            Form::Wide => (228.0, 80.0, 31.0),
             Form::Compact => (156.0, 58.0, 26.0),
             Form::Small => (118.0, 73.0, 26.0),
             Form::Flat => (234.0, 32.0, 26.0),
@@ -163,7 +163,7 @@ impl Form {
             _ if !roles.acceptor => self.proposer().0 - 20.0 - VALUE_ROOM,
             // The name has a line of its own.
             Form::Tall => 62.0,
-            Form::Wide => 134.0 - VALUE_ROOM,
+            Form::Wide => 150.0 - VALUE_ROOM,
             Form::Compact | Form::Small => 110.0 - VALUE_ROOM,
             Form::Flat => 86.0 - VALUE_ROOM,
         };
@@ -275,9 +275,11 @@ impl Cards {
     /// Returns the area of the "down" label on the top edge of a crashed process.
     pub(crate) fn down_label(&self, (at, shape): (Point, Shape)) -> Area {
         let (w, h) = (22.0 * self.scale, 8.0 * self.scale);
+        // On a tall card the label is above the name, which it must not cover.
+        let lift = if self.form == Form::Tall { 0.75 } else { 0.25 };
         let at = Point {
             x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
-            y: at.y - shape.half_height() - h / 4.0,
+            y: at.y - shape.half_height() - h * lift,
         };
         Area { at, w, h }
     }

@@ -34,9 +34,10 @@ pub fn phrase_width(phrase: &Phrase, size: f64) -> f64 {
     phrase.0.iter().map(token).sum()
 }
 
-/// Returns the width of a monospaced text.
+/// Returns the width of a monospaced text. A character outside ASCII may come from another font.
 fn mono(text: &str, size: f64) -> f64 {
-    text.chars().map(|c| letter(c).max(0.61)).sum::<f64>() * size
+    let wide = |c: char| if c.is_ascii() { 0.0 } else { letter(c) };
+    text.chars().map(|c| wide(c).max(0.61)).sum::<f64>() * size
 }
 
 /// Returns the width of a character, as a fraction of the font size.

@@ -218,7 +218,15 @@ impl Described for Any {
         let marked = marked.filter(|quorum| {
             quorum.chosen || quorum.missing() == 0 && !it.subject.is_empty() || is_stalled()
         });
-        Floor::with_quorum(cluster, names, it.frame, it.figures, marked.cloned())
+        // Two chosen values are one fact, so both of their quorums are outlined.
+        let rival = all.iter().skip(1).rfind(|quorum| quorum.chosen);
+        let rival = rival.filter(|_| marked.is_some_and(|quorum| quorum.chosen));
+        let alone = marked.filter(|_| rival.is_none()).cloned();
+        let mut floor = Floor::with_quorum(cluster, names, it.frame, it.figures, alone);
+        if let Some(rival) = rival {
+            floor.mark_conflict(names, it.frame, &all[0], rival);
+        }
+        floor
     }
 
     fn threads(moment: &Moment<Self>, it: Placement, taken: &[Area]) -> Vec<Thread> {

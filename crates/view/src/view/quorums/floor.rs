@@ -36,7 +36,8 @@ pub struct Floor<'a> {
 
 impl<'a> Floor<'a> {
     /// Outlines all quorums, unless the processes stand in a ring, as Multi-Paxos servers do. Only the public API
-    /// offers this: the project's own pictures of the built-in protocols use `with_quorum`, which outlines at most one.
+    /// offers this: the project's own pictures of the built-in protocols use `with_quorum`, which outlines at most one,
+    /// and `mark_conflict`.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
@@ -96,15 +97,9 @@ impl<'a> Floor<'a> {
         if let Some(quorum) = quorum {
             let kind = match quorum.chosen {
                 false => OutlineKind::Forming,
-                true if quorum.value == cluster.chosen().map(|vote| vote.value) => {
-                    OutlineKind::Chosen
-                }
-                true => OutlineKind::Rival,
+                true => OutlineKind::Chosen,
             };
-            let mut tag = Tag::new(names, &quorum, 0);
-            if kind == OutlineKind::Rival {
-                tag = Tag::saying(tag.text + " too", 0);
-            }
+            let tag = Tag::new(names, &quorum, 0);
             let (outline, tag) =
                 outlines::outline(tag, (&quorum, kind), figures, frame, &floor.taken());
             floor.written.extend(tag.as_ref().map(|tag| tag.area));
@@ -113,6 +108,23 @@ impl<'a> Floor<'a> {
             floor.partial_quorums.push(quorum);
         }
         floor
+    }
+
+    /// Outlines and labels the quorum that chose the first value, and the `rival` quorum that chose another.
+    pub(crate) fn mark_conflict(
+        &mut self,
+        names: &Names,
+        frame: Frame,
+        first: &PartialQuorum,
+        rival: &PartialQuorum,
+    ) {
+        for (quorum, other, kind, end) in [
+            (first, rival, OutlineKind::Chosen, ""),
+            (rival, first, OutlineKind::Rival, " too"),
+        ] {
+            let label = Tag::new(names, quorum, 0).text + end;
+            self.mark(frame, quorum.clone(), kind, label, &other.members);
+        }
     }
 
     /// Adds a labeled outline around a group of processes. If possible, the label goes beside a member that is not in

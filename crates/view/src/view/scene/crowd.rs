@@ -244,6 +244,7 @@ impl Figure<'_> {
         let first = usize::from(!self.is_up);
         let room = self.options.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
+        let mut above = None;
         for (line, reach) in lines.iter_mut().zip(self.options.reach) {
             // `width` only estimates, and is too low for a proposer's line, whose value is bold. The proposers beside
             // it have equally long lines, which leave no spare room. So measure that line more exactly too.
@@ -253,13 +254,22 @@ impl Figure<'_> {
                 width(line) > 2.0 * reach + CAPTION_PADDING
                     || has_value && phrase_width(line, 12.5) > 2.0 * reach
             };
-            if is_wide(line) {
-                // First drop the ballot of a vote, which its color also shows.
-                if let [.., Token::Words(_), Token::Ballot(..)] = line.0[..]
-                    && line.0.len() > 2
+            let last = line.0.last().cloned();
+            let is_repeated = std::mem::replace(&mut above, last.clone()) == last;
+            if is_wide(line)
+                && let [.., before, Token::Words(_), ballot @ Token::Ballot(..)] = &line.0[..]
+            {
+                // A vote keeps its ballot and shortens its value, unless the promise above it shows that ballot.
+                if let (Token::Value(value), Token::Ballot(_, text), false) =
+                    (before, ballot, is_repeated)
                 {
-                    line.0.truncate(line.0.len() - 2);
+                    let room = ((2.0 * reach / CAPTION_CHAR_WIDTH) as usize)
+                        .saturating_sub(text.chars().count() + 1);
+                    let value = Token::Value(shorten(value, room.max(2)));
+                    *line = Phrase(vec![value, " ".into(), ballot.clone()]);
+                    continue;
                 }
+                line.0.truncate(line.0.len() - 2);
             }
             if is_wide(line) {
                 // If it is still too wide, keep only the ballot or value of an acceptor or a proposer, and drop any

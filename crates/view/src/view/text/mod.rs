@@ -21,6 +21,7 @@ pub mod commentary;
 pub mod counts;
 pub mod events;
 pub mod narration;
+pub(crate) mod progress;
 pub mod pseudocode;
 pub mod terms;
 pub mod ticks;

@@ -14,12 +14,11 @@ use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, fitting, phrase_width, width};
 use crate::view::node::{self, Field, Node};
 
+use super::label::{LABEL_FONT_SIZE, fitting_label, label_width, shortened_label};
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
 /// The minimum gap between a slot's label and its value.
 const LABEL_GAP: f64 = 3.0;
-/// The font size of a slot's label.
-const LABEL_FONT_SIZE: f64 = 12.0;
 /// The width of the arrow from a proposer's own value to the value that it has adopted instead.
 const ARROW_WIDTH: f64 = 15.0;
 
@@ -45,8 +44,8 @@ impl Form {
         };
         match self {
             Form::Wide => plan(
-                (41.0, 40.0, 25.0),
-                (78.0, 11.0, 134.0, 27.0),
+                (37.0, 40.0, 25.0),
+                (70.0, 11.0, 150.0, 27.0),
                 (0.0, 31.0),
                 13.0,
             ),
@@ -199,46 +198,6 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     };
     writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
     writer.face
-}
-
-/// Returns the width of a field's name, in pixels.
-pub fn label_width(name: &str) -> f64 {
-    width(name, LABEL_FONT_SIZE)
-}
-
-/// Shortens a field's name to fit. The built-in names are never shortened, because they get at least the room of the
-/// longest ones.
-fn fitting_label(name: &str, room: f64) -> String {
-    let room = room
-        .max(width("promised", LABEL_FONT_SIZE))
-        .max(width("proposes", LABEL_FONT_SIZE));
-    shortened_label(name, 2, room)
-}
-
-/// Shortens a name to fit in `room` pixels, but not below `least` characters.
-fn shortened_label(name: &str, least: usize, room: f64) -> String {
-    let mut shorter = (least..=name.chars().count())
-        .rev()
-        .map(|length| abbreviated(name, length));
-    let fitting = shorter.find(|text| width(text, LABEL_FONT_SIZE) <= room);
-    fitting.unwrap_or_else(|| abbreviated(name, least))
-}
-
-/// Shortens a name to `length` characters. It keeps the last word, which distinguishes `acceptedValue` from
-/// `acceptedBallot`.
-fn abbreviated(name: &str, length: usize) -> String {
-    let starts_word = |&(at, letter): &(usize, char)| {
-        name[..at].ends_with(['.', '_'])
-            || letter.is_ascii_uppercase()
-                && name[..at].ends_with(|it: char| it.is_ascii_lowercase())
-    };
-    match name.char_indices().rfind(starts_word) {
-        Some((at, _)) if (4..name.chars().count()).contains(&length) => {
-            let last = String::from_iter(name[at..].chars().take(length - 2));
-            shorten(&name[..at], length - last.chars().count()) + &shorten(&last, length)
-        }
-        _ => shorten(name, length),
-    }
 }
 
 /// Returns the baseline position of a text of this font size that is vertically centered in a slot, offset by `dx`
@@ -417,7 +376,9 @@ impl Writer {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
-        if self.has_tall_slots || needs_two_lines {
+        if self.is_long_vote(reach, field) {
+            self.stacked_vote(area, field);
+        } else if self.has_tall_slots || needs_two_lines {
             self.two_lines(area, field, changed);
         } else if let Some((old, new)) = changed {
             self.replaced_value(area, reach, old, &new);
@@ -426,10 +387,36 @@ impl Writer {
         }
     }
 
+    /// Returns whether a field is a vote whose value and ballot do not fit beside the field's name.
+    fn is_long_vote(&self, reach: f64, field: &Field) -> bool {
+        let room = 2.0 * reach - label_width(&field.name) - LABEL_GAP;
+        let is_long = |text: &Phrase| {
+            matches!(text.0[..], [Token::Value(_), _, Token::Ballot(..)])
+                && phrase_width(text, self.font_size) > room
+        };
+        field.texts.last().is_some_and(is_long)
+    }
+
+    /// Fills a slot with a vote in two lines: the field's name with the ballot, and below it the value. Only the value
+    /// is ever cut off, and the name gives way to a long ballot.
+    fn stacked_vote(&mut self, area: Area, field: &Field) {
+        let room = 2.0 * area.w + 4.0;
+        let ballots = field.texts.iter().map(|text| Phrase(text.0[2..].into()));
+        let name = |ballot| phrase![field.name.to_string(), " "].and(ballot);
+        let mut above = Phrase::default();
+        for text in ballots.clone().map(name).chain(ballots) {
+            above = text;
+            if phrase_width(&above, LABEL_FONT_SIZE) <= room {
+                break;
+            }
+        }
+        let value = Phrase(field.texts[0].0[..1].into()).to_string();
+        let below = phrase![Token::Value(self.fitting(&value, room - 2.0))];
+        self.stack(area, "label", above, below);
+    }
+
     /// Fills a slot with two lines: the field's name or its replaced value, and below it the current value.
     fn two_lines(&mut self, area: Area, field: &Field, changed: Option<(&String, String)>) {
-        let size = self.font_size;
-        let line = |dy| baseline(area, size, 0.0, dy);
         // The text may be a little wider than the slot, because widths are overestimated and the card is wider
         // still.
         let room = 2.0 * area.w + 2.0;
@@ -448,8 +435,15 @@ impl Writer {
                 self.value(field, room),
             ),
         };
-        self.text(line(-7.0), Anchor::Middle, LABEL_FONT_SIZE, kind, above);
-        self.text(line(7.0), Anchor::Middle, size, "says", below);
+        self.stack(area, kind, above, below);
+    }
+
+    /// Centers two lines in a slot. The upper one has the CSS class `kind`.
+    fn stack(&mut self, area: Area, kind: &'static str, above: Phrase, below: Phrase) {
+        let (size, apart) = (self.font_size, if area.h < 12.5 { 6.1 } else { 7.0 });
+        let line = |dy| baseline(area, size, 0.0, dy);
+        self.text(line(-apart), Anchor::Middle, LABEL_FONT_SIZE, kind, above);
+        self.text(line(apart), Anchor::Middle, size, "says", below);
     }
 
     /// Fills a slot with "old → new", extending `reach` to either side of its center.
@@ -553,33 +547,5 @@ impl Writer {
             .chain(last)
             .filter(|name: &String| bold_width(name, size) <= room);
         fits.next().unwrap_or_else(|| shorten_name(name, 1))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::abbreviated;
-
-    #[test]
-    fn shortened_name_keeps_its_last_word() {
-        let names = [
-            "acceptedValue",
-            "acceptedProposal",
-            "accepted_n",
-            "state.vote",
-            "promises",
-            "myValue",
-        ];
-        assert_eq!(
-            names.map(|it| abbreviated(it, 7)),
-            [
-                "a…Value",
-                "a…Propo",
-                "accep…n",
-                "st…vote",
-                "promis…",
-                "myValue"
-            ]
-        );
     }
 }

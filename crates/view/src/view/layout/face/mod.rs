@@ -7,14 +7,16 @@
 //! |---|---|
 //! | `parts` | the result of the layout: a [`Face`], with its texts, boxes and progress bar |
 //! | `card` | lays out the cards of acceptors and proposers, and the diamonds of learners |
+//! | `label` | measures and shortens the names of fields |
 //! | `round` | lays out Multi-Paxos servers, which are circles, and their clients |
 
 pub(crate) mod card;
+mod label;
 pub(crate) mod parts;
 pub(crate) mod round;
 
 #[doc(hidden)]
-pub use self::card::{card, label_width};
+pub use self::{card::card, label::label_width};
 #[allow(deprecated)]
 pub use crate::compat::{below, face};
 pub use parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};

@@ -8,6 +8,7 @@ use crate::view::face::parts::Tint;
 use crate::view::face::round::crown_area;
 use crate::view::geometry::{Point, Shape};
 use crate::view::node::{Badge, Countdown, Field, Node};
+use crate::view::progress::TO_GO;
 use crate::view::server::{Role, Status, lease_ring};
 
 /// Describes a process, as the process `viewer` knows it if one is given. Returns `None` unless the process runs
@@ -55,12 +56,14 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
         ..Node::default()
     };
     if !status.waits.is_empty() {
-        // Also offer a short form without the last word: "1 of 3" for "1 of 3 promises", or a command without its
-        // number.
-        let brief = status.waits.rsplit_once(' ');
-        let brief = brief.map(|(brief, _)| brief.trim_end_matches(','));
-        let texts = [&*status.waits].into_iter().chain(brief);
-        let texts = texts.map(|text| phrase![text.to_owned()]).collect();
+        // Also offer a short form: "2 to go" for "2 promises to go", or else the text without its last word, such as a
+        // command without its number.
+        let (counted, waits) = (status.waits.strip_suffix(TO_GO), &*status.waits);
+        let brief = counted.unwrap_or(waits).rsplit_once(' ');
+        let end = counted.map_or("", |_| TO_GO);
+        let brief = brief.map(|(brief, _)| brief.trim_end_matches(',').to_owned() + end);
+        let texts = [waits.to_owned()].into_iter().chain(brief);
+        let texts = texts.map(|text| phrase![text]).collect();
         node.fields
             .push(Field::new("status", Some((Tint::Nobody, texts))));
     }

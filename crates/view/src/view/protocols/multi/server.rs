@@ -7,6 +7,7 @@
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names, Process};
+use crate::view::progress::progress;
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
@@ -72,7 +73,7 @@ pub struct Status {
     pub role: Role,
     /// Its own ballot, or else the highest one that it has heard of.
     pub ballot: Option<Ballot>,
-    /// The thing that it is waiting for, such as "2 of 3 promises", or a fault. Empty if there is neither.
+    /// The thing that it is waiting for, such as "1 promise to go", or a fault. Empty if there is neither.
     pub waits: String,
 }
 
@@ -120,7 +121,6 @@ impl Status {
                 _ => status(Role::Unknown, None, String::new()),
             };
         }
-        let count = |(have, need), what| format!("{have} of {need} {what}");
         let quorums = cluster.quorums_in(node.chosen() + 1);
         let leader = node.leader.as_ref().filter(|leader| !leader.is_outdone());
         let role = match leader.map(|leader| leader.phase()) {
@@ -129,7 +129,7 @@ impl Status {
                 promised_by,
                 ..
             }) => {
-                let promises = count(quorums.promises().count(promised_by), "promises");
+                let promises = progress(quorums.promises().count(promised_by), "promise");
                 return status(Role::Candidate, Some(*ballot), promises);
             }
             // A leader cannot tell that it has lost its quorum, so show that only if there is no viewer.
@@ -145,7 +145,8 @@ impl Status {
                     _ => &[],
                 };
                 let own = tallies.iter().find(|tally| tally.vote.ballot == *ballot);
-                let votes = own.map(|tally| count(quorums.votes().count(&tally.voted_by), "votes"));
+                let votes =
+                    own.map(|tally| progress(quorums.votes().count(&tally.voted_by), "vote"));
                 return status(Role::Leader, Some(*ballot), votes.unwrap_or_default());
             }
             _ if cluster.is_still_needed(id) => {

@@ -8,6 +8,7 @@ use crate::protocol::{Any, Invariant, StepSummary};
 use crate::simulation::{Cluster, Event, Fact, Names, Stored};
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
+use crate::view::progress::progress;
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 const LEGEND: [(Mark, &str); 4] = [
@@ -411,10 +412,7 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
             0 => format!("{} promised", attempt.promised_by.len()),
             count => format!("{count} refused"),
         },
-        Tone::Plain => {
-            let (have, need) = quorums.votes().count(&attempt.voted_by);
-            format!("{have} of {need} votes")
-        }
+        Tone::Plain => progress(quorums.votes().count(&attempt.voted_by), "vote"),
     };
     Column {
         key,

@@ -11,6 +11,7 @@ use crate::protocol::single::{Phase, Proposer};
 use crate::simulation::{Names, Process};
 use crate::view::face::parts::Tint;
 use crate::view::node::{Badge, Field, Node};
+use crate::view::progress::progress;
 
 /// Describes a process. `planned` is the value that the scenario's script will tell the process to propose.
 pub fn node(
@@ -26,13 +27,11 @@ pub fn node(
         let promise = stored.promised();
         let promise = promise.map(|it| (Tint::Ballot(it), ballot_texts(names, it)));
         let vote = stored.vote().map(|vote| {
-            let mut texts = vec![phrase![value(vote.value)]];
-            if !vote.ballot.is_none() {
-                texts.insert(
-                    0,
-                    phrase![value(vote.value), " ", names.ballot(vote.ballot)],
-                );
-            }
+            let with = |ballot| phrase![value(vote.value), " "].and(ballot);
+            let texts = match vote.ballot.is_none() {
+                true => vec![phrase![value(vote.value)]],
+                false => Vec::from_iter(ballot_texts(names, vote.ballot).into_iter().map(with)),
+            };
             (Tint::Vote(vote), texts)
         });
         let (promised, voted) = (Field::new("promised", promise), Field::new("voted", vote));
@@ -71,9 +70,9 @@ pub fn node(
         node.badges.extend(learned.as_ref().map(|_| Badge::Learned));
         node.fields.push(Field::new("learned", learned));
         if let Some(tally) = latest_tally(process).filter(|_| roles == Roles::LEARNER) {
-            node.activity = vec![phrase![count(
+            node.activity = vec![phrase![progress(
                 quorums.votes().count(&tally.voted_by),
-                "votes"
+                "vote"
             )]];
         }
     }
@@ -133,7 +132,7 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
     let mut lines = Vec::new();
     let is_done = matches!(phase(process), Some(Phase::Done { .. }));
     if let Some((counted, what)) = answers(quorums, process).filter(|_| !is_remote && !is_done) {
-        lines.push(phrase![count(counted, what)]);
+        lines.push(phrase![progress(counted, what)]);
         lines.extend(
             refusals(process).map(|acceptors| phrase!["refused by "].and(names.list(acceptors))),
         );
@@ -158,8 +157,7 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
         );
         if let Some(vote) = stored.vote() {
             let mut line = phrase!["voted ", names.value(vote.value)];
-            // Omit the vote's ballot if it is the promised one, which the previous line shows.
-            if !vote.ballot.is_none() && stored.promised() != Some(vote.ballot) {
+            if !vote.ballot.is_none() {
                 line.0.extend([" in ".into(), names.ballot(vote.ballot)]);
             }
             lines.push(line);
@@ -173,7 +171,7 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
         elsewhere,
     }) = latest_tally(process)
     {
-        let votes = count(quorums.votes().count(voted_by), "votes");
+        let votes = progress(quorums.votes().count(voted_by), "vote");
         // Name the value instead of the ballot if there are no ballots, or if a broken rule has added votes from other
         // ballots (`elsewhere`).
         lines.push(match elsewhere.is_empty() && !vote.ballot.is_none() {
@@ -197,21 +195,17 @@ fn phase(process: &Process) -> Option<&Phase> {
     process.node.proposer().map(Proposer::phase)
 }
 
-/// Returns the number of replies that a proposer has and needs, and whether they are "promises" or "votes".
+/// Returns the number of replies that a proposer has and needs, and whether each is a "promise" or a "vote".
 fn answers(quorums: &Quorums, process: &Process) -> Option<((u16, u16), &'static str)> {
     match phase(process)? {
         Phase::Idle => None,
         Phase::Preparing { promised_by, .. } => {
-            Some((quorums.promises().count(promised_by), "promises"))
+            Some((quorums.promises().count(promised_by), "promise"))
         }
         Phase::Accepting { voted_by, .. } | Phase::Done { voted_by, .. } => {
-            Some((quorums.votes().count(voted_by), "votes"))
+            Some((quorums.votes().count(voted_by), "vote"))
         }
     }
-}
-
-fn count((have, need): (u16, u16), what: &str) -> String {
-    format!("{have} of {need} {what}")
 }
 
 fn learned(process: &Process) -> Option<Vote> {
