@@ -29,7 +29,7 @@ pub struct Column {
     pub value: Option<String>,
     /// The proposer's own value, if it adopted another.
     pub displaced: Option<String>,
-    /// Its progress, such as "1 of 3 votes".
+    /// Its progress, such as "1 vote to go".
     pub summary: String,
     /// The column's emphasis: whether a value is chosen in it, or safety is violated.
     pub tone: Tone,
