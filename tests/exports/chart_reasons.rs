@@ -65,3 +65,12 @@ fn the_log_shows_both_votes_of_a_conflict_and_the_ends_of_long_commands() {
     );
     assert!(!log.contains("slot 2"));
 }
+
+#[test]
+fn a_stale_promise_says_that_it_is_counted_and_a_trimmed_sequence_that_it_is_trimmed() {
+    let run = super::play("stale-promise");
+    assert!(text(&run, View::Lanes).contains("promise 1.P, counted for a later ballot"));
+    let trimmed = run.clone().part(Millis(100)..=Millis(10_000));
+    let says_so = |run| text(run, View::Sequence).contains("Earlier events are not drawn.");
+    assert!(says_so(&trimmed) && !says_so(&run));
+}

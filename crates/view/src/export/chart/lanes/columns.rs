@@ -1,7 +1,7 @@
 //! Turns a run's events into the columns of the lanes.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
-use crate::protocol::HasKind as _;
+use crate::protocol::{HasKind as _, Kind};
 use crate::simulation::{Envelope, Fact, LossReason};
 use crate::view::description::Described;
 use crate::view::gist::{Adoption, Gist};
@@ -47,6 +47,8 @@ enum Fate {
     InFlight,
     Lost,
     Ignored,
+    /// A broken rule counts it for a later ballot.
+    Stale,
 }
 
 impl Promise {
@@ -55,6 +57,7 @@ impl Promise {
     fn remark(&self, has_proposed: bool) -> &'static str {
         match self.fate {
             Fate::Lost => ", lost",
+            Fate::Stale => ", counted for a later ballot",
             Fate::InFlight if !has_proposed => ", not received",
             _ if self.has_vote => ", not counted",
             _ => "",
@@ -278,8 +281,10 @@ impl<'a, P: Described> Builder<'a, P> {
         let message = &envelope.message;
         if message.kind().is_first_phase() && P::subject(message).0 == Some(attempt.ballot) {
             attempt.uncounted.retain(|it| it.lane != lane);
+            return None;
         }
-        Some(())
+        let is_promise = message.kind() == Kind::Promise;
+        is_promise.then(|| self.set_fate(envelope, Fate::Stale))?
     }
 
     /// Opens a trimmed run with what each acceptor has stored.

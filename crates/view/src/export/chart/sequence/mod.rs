@@ -23,6 +23,8 @@ pub struct Sequence {
     marks: Vec<(usize, usize)>,
     /// The sentence on background traffic, if any is left out.
     background: Option<&'static str>,
+    /// Whether the start of the run is trimmed off.
+    is_trimmed: bool,
     /// The number of messages that never arrive and are left out.
     waiting: usize,
 }
@@ -154,7 +156,14 @@ impl Sequence {
     fn omissions(&self) -> Vec<String> {
         let waiting =
             (self.waiting > 0).then(|| format!("{} more messages have not arrived.", self.waiting));
-        Vec::from_iter(self.background.map(String::from).into_iter().chain(waiting))
+        let trimmed = self.is_trimmed.then_some("Earlier events are not drawn.");
+        Vec::from_iter(
+            trimmed
+                .into_iter()
+                .chain(self.background)
+                .map(String::from)
+                .chain(waiting),
+        )
     }
 }
 

@@ -82,6 +82,7 @@ impl Sequence {
         builder.end_part(source.events.len());
         builder.add_waiting();
         let mut sequence = builder.sequence;
+        sequence.is_trimmed = source.start > 0;
         let is_acceptor = |it: &Lifeline| source.setup.spec(it.id).roles.acceptor;
         let lifelines = || sequence.lifelines.iter();
         if let Some((first, last)) = lifelines()
