@@ -23,7 +23,7 @@ fn wasm_file() -> String {
 }
 
 /// Returns the paths that the page has fetched, relative to the site.
-async fn fetched(page: &Page) -> Vec<String> {
+pub async fn fetched(page: &Page) -> Vec<String> {
     page.eval(
         "const home = new URL('./', location.href).href;
         return performance.getEntriesByType('resource').map(e => e.name)

@@ -15,7 +15,7 @@ const CONTROLS: &str = "return [...document.querySelectorAll('a[href], button, i
     .map(e => e.ariaLabel ?? e.textContent)";
 
 /// Goes to the lesson step with this zero-based index, and waits until it is shown.
-async fn show_step(page: &Page, step: usize) {
+pub async fn show_step(page: &Page, step: usize) {
     page.go_to_step(step + 1).await;
     page.wait_until("the step is shown", async |page| {
         // `data-beat` is the index of the step that is shown.
@@ -34,9 +34,9 @@ fn every_lesson_has_a_large_stage_and_few_controls() {
         page.click_button("Play lesson 1 of 16").await;
         page.click_button("Scenarios: Lessons").await;
         page.center_of("dialog[open] .fold").await;
-        let lessons = "return [...document.querySelector('dialog[open] .fold').querySelectorAll('[data-scenario]')].map(e => e.dataset.scenario)";
+        let lessons = "return [...document.querySelectorAll('dialog[open] .fold[open] [data-scenario]')].map(e => e.dataset.scenario)";
         let lessons: Vec<String> = page.eval(lessons).await;
-        assert_eq!(lessons.len(), 15);
+        assert_eq!(lessons.len(), 16);
         page.click_button("Close scenarios").await;
         for id in lessons {
             page.open_lesson("Lessons", &id).await;

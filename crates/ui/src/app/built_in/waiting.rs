@@ -5,8 +5,7 @@ use std::cell::OnceCell;
 use crate::app::browser::dom::{fragment, parameters};
 use crate::app::state::library::{NOT_LOADED, after_download, is_downloading};
 use crate::app::state::{
-    Action, CompareAction, Dialog, DialogAction, Dispatch, NoticeAction, OpenAction, ScreenAction,
-    has_tools,
+    Action, CompareAction, Dispatch, NoticeAction, OpenAction, ScreenAction, has_tools,
 };
 use crate::history::Unplayed;
 use crate::scenario::{has_library, is_unloaded};
@@ -23,8 +22,12 @@ pub fn resume_with(dispatch: &Dispatch) {
     DISPATCH.with(|known| _ = known.get_or_init(|| dispatch.clone()));
 }
 
-/// Returns whether the URL or a saved session may refer to a scenario that is not loaded.
+/// Begins the start of the page, and returns whether the URL or a saved session may refer to a scenario that is not
+/// loaded.
 pub fn start_needs_library() -> bool {
+    if has_tools() {
+        tab_session::begin_opening();
+    }
     let parameters = parameters();
     let is_embed = parameters.iter().any(|(name, _)| name == "embed");
     let needs = |(name, value): &(String, String)| name == "compare" || is_unloaded(value);
@@ -43,9 +46,9 @@ fn needs_library(action: &Action) -> bool {
         Action::Open(OpenAction::Own(scenario, _)) => is_unloaded(&scenario.id),
         Action::Open(OpenAction::Link(links)) => needed_by(links),
         Action::Screen(ScreenAction::Return(entry)) => is_unloaded(&entry.scenario),
-        Action::Open(OpenAction::Files { .. })
-        | Action::Compare(CompareAction::Rule(_))
-        | Action::Dialog(DialogAction::Open(Dialog::Scenarios)) => !has_library(),
+        Action::Open(OpenAction::Files { .. }) | Action::Compare(CompareAction::Rule(_)) => {
+            !has_library()
+        }
         _ => false,
     }
 }

@@ -241,7 +241,8 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         let onclick = press(dispatch, Action::Challenge(ChallengeAction::Start(Some(challenge))), None);
         html! { <button type="button" {onclick}>{ format!("Challenge: {}", challenge.title) }</button> }
     });
-    let follow = end.and_then(|_| (PARTS.follow_suggestion)(page, dispatch));
+    let may_retry = is_diverted && !is_done && !page.is_sandbox() && page.suggestion().is_some();
+    let follow = (end.is_some() || may_retry).then(|| (PARTS.follow_suggestion)(page, dispatch));
     let is_caption =
         page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
     html! {
@@ -249,7 +250,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&task) }</p>
             }
-            { follow }
+            { follow.flatten() }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
             if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
             { challenge }

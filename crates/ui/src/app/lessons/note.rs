@@ -7,6 +7,7 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::app::browser::dom::{find, reveal};
 use crate::app::look::Look;
 use crate::history::Run;
 use crate::scenario::Beat;
@@ -158,10 +159,18 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     );
     html! {
         <div {class}>
+            if is_done { <Reveal /> }
             <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown, &|text| look.prose(text)) }</div></div>
             { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its, &|text| text.into()) }</div> }) }
         </div>
     }
+}
+
+/// Scrolls the lesson's card into view, which on a phone may be behind a panel. Draws nothing.
+#[component]
+fn Reveal() -> Html {
+    use_effect_with((), |()| find(".story").iter().for_each(reveal));
+    Html::default()
 }
 
 #[derive(Properties, PartialEq)]

@@ -113,7 +113,7 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
                     }
                     if !is_guided { { timeline(run, ledger, room.width) } }
                 </div>
-                if !is_guided || trouble.0 { { verdict(run, ledger, trouble) } }
+                if !is_guided || trouble.1.is_some() { { verdict(run, ledger, trouble) } }
             </div>
         </div>
     }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::keys::use_keys;
 use super::theme;
-use crate::app::browser::dom::{fragment, is_framed, object, on_window, parameters, root};
+use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root};
 use crate::app::browser::focus_recovery::use_focus_recovery;
 use crate::app::browser::identity::ByAddress;
 use crate::app::import::files::use_dropping;
@@ -25,27 +25,31 @@ use crate::view::address::{self, Wanted};
 pub fn start<Root: BaseComponent<Properties = AppProps>>(needs_library: bool) {
     report_panics();
     if !needs_library || has_library() {
-        return render::<Root>();
+        return render::<Root>(wanted());
     }
-    after_download(|has_succeeded| {
-        if has_succeeded {
-            return render::<Root>();
+    after_download(|has_succeeded| match wanted() {
+        wanted if has_succeeded => render::<Root>(wanted),
+        // An embed shows the error, and its host page can still load a scenario.
+        wanted if wanted.embed.is_some() => render::<Root>(Wanted {
+            missing: Some(NOT_LOADED.into()),
+            complaints: Vec::new(),
+            link: None,
+            ..wanted
+        }),
+        // A saved session would lose its notes. `rescue.js` shows this error.
+        _ => {
+            let error = js_sys::Error::new(NOT_LOADED);
+            let _ = js_sys::Reflect::set(&error, &"whileLoading".into(), &true.into());
+            Timeout::new(0, || wasm_bindgen::throw_val(error.into())).forget();
         }
-        // A saved session would lose its notes without them. `rescue.js` shows this error.
-        let error = object([
-            ("message", NOT_LOADED.into()),
-            ("whileLoading", true.into()),
-        ]);
-        Timeout::new(0, || wasm_bindgen::throw_val(error)).forget();
     });
 }
 
-/// Reads the URL, and renders a root component into `#playground`.
-fn render<Root: BaseComponent<Properties = AppProps>>() {
+/// Renders a root component into `#playground`.
+fn render<Root: BaseComponent<Properties = AppProps>>(wanted: Wanted) {
     let document = web_sys::window().and_then(|window| window.document());
     let place = document.and_then(|document| document.get_element_by_id("playground"));
     let Some(place) = place else { return };
-    let wanted = wanted();
     if wanted.embed.is_some() {
         place.set_class_name("embedded");
     } else {

@@ -147,6 +147,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
         || page.shows_notes()
         || builds && page.own_narration().is_some()
         || page.shows_question()
+        || page.exercise_result().is_some()
         || if builds {
             page.validation().is_some()
         } else {

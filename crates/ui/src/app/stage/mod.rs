@@ -28,7 +28,7 @@ use crate::view::broadcasts::left_behind;
 use super::state::{
     Action, Build, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
 };
-use crate::app::browser::dom::{prefers_reduced_motion, window_size};
+use crate::app::browser::dom::{closest, find, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
@@ -61,6 +61,15 @@ pub struct StageProps {
     pub dispatch: Dispatch,
     /// The SVG element, whose position on the screen other components need.
     pub svg: NodeRef,
+}
+
+/// Cancels the click that follows a tap. The tap has opened a card, whose buttons may now be under the finger.
+fn cancel_click(event: TouchEvent) {
+    if closest(&event, "[data-process], [data-flight]").is_some()
+        && find::<web_sys::Element>(".popover").is_some()
+    {
+        event.prevent_default();
+    }
 }
 
 /// The stage, with the fields for values to propose, and the card of the selected item.
@@ -128,7 +137,8 @@ pub fn Stage(props: &StageProps) -> Html {
         // The stage takes the focus when the focused element disappears, but it is not a tab stop.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
             onpointerdown={background.down.clone()} onpointermove={background.pointer_move.clone()}
-            onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}>
+            onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}
+            ontouchend={cancel_click}>
             { layers }
             { plans::draw(plans, setup, dispatch) }
             if seen_as.is_none() { <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g> }

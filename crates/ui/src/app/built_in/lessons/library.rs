@@ -4,9 +4,11 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
+use crate::app::state::library::{NOT_LOADED, download};
 use crate::history::Run;
 use crate::scenario::text::EXAMPLE;
-use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in};
+use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in, has_library};
+use yew::platform::spawn_local;
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
@@ -72,14 +74,29 @@ pub struct LibraryProps {
     pub dispatch: Dispatch,
 }
 
+/// Downloads the scenarios that are not lessons, and returns why they are not there yet.
+#[hook]
+fn use_download() -> Option<&'static str> {
+    let problem = use_state_eq(|| (!has_library()).then_some("More scenarios are loading…"));
+    let setter = problem.setter();
+    use_effect_with((), move |()| {
+        if !has_library() {
+            spawn_local(
+                async move { setter.set(download().await.is_none().then_some(NOT_LOADED)) },
+            );
+        }
+    });
+    *problem
+}
+
 /// The content of the library dialog.
 #[component]
 pub fn Library(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
+    let problem = use_download();
     // Parse the scenarios once, and not for each letter that is typed.
-    let all = use_memo((), |()| {
-        let scenarios = IDS.iter().filter_map(|id| built_in(id));
-        scenarios.collect::<Vec<_>>()
+    let all = use_memo(problem, |_| {
+        Vec::from_iter(IDS.iter().map(|id| built_in(id)))
     });
     let word = use_state_eq(String::new);
     let wanted = lowercase(word.trim());
@@ -121,12 +138,14 @@ pub fn Library(props: &LibraryProps) -> Html {
     let mut groups = GROUPS
         .iter()
         .flat_map(|&(title, count)| std::iter::repeat_n(title, count));
-    let found: Vec<(usize, Scenario)> = all
-        .iter()
-        .enumerate()
-        .filter(|(_, scenario)| meets(scenario, groups.next().unwrap_or_default()))
-        .map(|(index, scenario)| (index, scenario.clone()))
-        .collect();
+    let found = all.iter().enumerate().filter_map(|(index, scenario)| {
+        let group = groups.next()?;
+        Some((
+            index,
+            scenario.as_ref().filter(|it| meets(it, group))?.clone(),
+        ))
+    });
+    let found = Vec::from_iter(found);
     html! {
         <>
             <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
@@ -139,7 +158,8 @@ pub fn Library(props: &LibraryProps) -> Html {
             if found.is_empty() {
                 <p class="nothing">{ "No scenario matches." }</p>
             }
-            <ScenarioList {found} open={open} {onopen} />
+            <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />
+            if let Some(problem) = problem { <p class="nothing" role="status">{ problem }</p> }
             <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
         </>
     }

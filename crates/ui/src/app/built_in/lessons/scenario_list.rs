@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::{COURSE, GROUPS, IDS, Lesson, Scenario};
+use crate::scenario::{COURSE, GROUPS, Lesson, Scenario};
 
 use super::picture::picture;
 use crate::app::built_in::session::progress::Progress;
@@ -20,6 +20,8 @@ const PER_STRETCH: f64 = 1.5;
 pub struct ScenarioListProps {
     /// The scenarios to list, each with its index in `IDS`.
     pub found: Vec<(usize, Scenario)>,
+    /// Whether the user is searching, which unfolds every group.
+    pub is_searching: bool,
     /// The id of the open scenario.
     pub open: AttrValue,
     /// Opens the scenario with this index.
@@ -53,11 +55,10 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
             </li>
         }
     };
-    let is_searching = props.found.len() < IDS.len();
     let section = |title: &'static str, open: bool, entries: Vec<Html>| {
         html! {
             if !entries.is_empty() {
-                <details class="fold" open={open || is_searching}>
+                <details class="fold" open={open || props.is_searching}>
                     <summary><h3>{ title }</h3><small>{ entries.len() }</small></summary>
                     <ol>{ entries }</ol>
                 </details>

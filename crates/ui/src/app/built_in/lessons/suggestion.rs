@@ -18,7 +18,12 @@ pub fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
             focus_stage();
             event
         });
-        return Some(html! { <button type="button" class="try" {onclick}>{ "Try it" }</button> });
+        let label = if page.is_experiment() {
+            "Start over"
+        } else {
+            "Try it"
+        };
+        return Some(html! { <button type="button" class="try" {onclick}>{ label }</button> });
     };
     let label = match suggestion {
         Suggestion::Scenario(id) => format!("Open “{}”", built_in(id)?.title),

@@ -16,6 +16,8 @@ const KEY: &str = "paxos-tab-session";
 const OWN: &str = "paxos-tab-saved";
 /// The storage key of the values that are typed but not proposed.
 const DRAFTS: &str = "paxos-tab-drafts";
+/// The storage key that is set from a navigation until its page has opened.
+const OPENING: &str = "paxos-tab-opening";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
 
@@ -39,7 +41,7 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
 
 /// Returns whether this tab has saved a session.
 pub fn exists() -> bool {
-    storage().is_some_and(|it| matches!(it.get_item(KEY), Ok(Some(_))))
+    has(KEY)
 }
 
 /// Returns the session that this tab saved before the current page loaded. It is removed from storage first, so that a
@@ -54,9 +56,25 @@ pub fn take() -> Option<Session> {
     Session::restore(&saved).ok()
 }
 
-/// Returns whether this page was loaded by a reload.
+/// Returns whether this page is the reload of one that had opened. If that had failed, its URL still has to be opened.
 pub fn is_reload() -> bool {
-    reloaded().is_some()
+    reloaded().is_some() && !has(OPENING)
+}
+
+/// Records that a page has started to open its URL, unless it is a reload.
+pub fn begin_opening() {
+    let _ = storage()
+        .filter(|_| reloaded().is_none())
+        .map(|it| it.set_item(OPENING, ""));
+}
+
+/// Records that the page has opened.
+pub fn finish_opening() {
+    let _ = storage().map(|it| it.remove_item(OPENING));
+}
+
+fn has(key: &str) -> bool {
+    storage().is_some_and(|it| matches!(it.get_item(key), Ok(Some(_))))
 }
 
 fn reloaded() -> Option<f64> {

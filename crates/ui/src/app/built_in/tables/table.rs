@@ -20,7 +20,7 @@ use crate::simulation::{Cluster, Names};
 use crate::view::description::Described;
 use crate::view::ledger::Ledger;
 use crate::view::log_status::conflicting_commands;
-use crate::view::log_table::{Column, LogTable, Row, State, has_lost_disk, in_cell};
+use crate::view::log_table::{Column, LogTable, Row, State, has_lost_disk, in_cell, shown_vote};
 use crate::view::server::{Role, shortfall};
 
 impl LogReader for Ledger {
@@ -197,18 +197,22 @@ fn cell(
     show: Option<&Show>,
 ) -> Html {
     let (cell, column) = (&row.cells[place], &table.slots[place]);
-    let is_change = cell
+    let shown = cell
         .vote
+        .map(|vote| shown_vote(cluster, row.id, column.slot, vote));
+    let (vote, is_learned) = (shown.map(|it| it.0), shown.is_some_and(|it| !it.1));
+    let is_change = vote
         .zip(cluster.membership())
         .is_some_and(|(vote, all)| all.is_change(vote.value));
     let class = classes!(
         "entry",
         cell.state.name(),
-        cell.vote.map(|vote| look.hue(vote.ballot)),
+        vote.map(|vote| look.hue(vote.ballot)),
         table.is_wrong(row, place, cluster).then_some("wrong"),
         (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
             .then_some("outside"),
         is_change.then_some("change"),
+        is_learned.then_some("learned"),
         show.filter(|it| it.marks(&look.names.name(row.id), column.slot))
             .map(|_| "cited"),
         // An Accept for this cell is in flight.
@@ -232,19 +236,18 @@ fn cell(
             String::new(),
         )
     };
-    let (command, ballot) = cell.vote.map_or_else(empty, |vote| {
+    let (command, ballot) = vote.map_or_else(empty, |vote| {
         (
             cluster.text(vote.value).to_string(),
             look.names.ballot_text(vote.ballot),
         )
     });
-    let (words, number) = match cell.vote {
+    let (words, number) = match vote {
         Some(vote) => in_cell(cluster, vote.value),
         None => (command.clone(), ""),
     };
     let (slot, state, number) = (column.slot, cell.state, number.to_owned());
-    let title = cell
-        .vote
-        .map(|_| format!("{command}, {} in {ballot}", state.name()));
+    let title = vote.map(|_| format!("{command}, {} in {ballot}", state.name()));
+    let ballot = if is_learned { "learned".into() } else { ballot };
     html! { <Entry {slot} {class} sign={(state.sign(), state.name())} {title} {words} {number} {ballot} /> }
 }

@@ -31,6 +31,8 @@ pub const HALF_HEIGHT: f64 = 13.0;
 const MAX_WIDTH_SHARE: (f64, f64) = (0.24, 0.6);
 /// Like `MAX_WIDTH_SHARE`, for a message that the caption cites.
 const CITED_WIDTH_SHARE: f64 = 0.8;
+/// The most characters of a value in such a message.
+const CITED_LENGTH: usize = 20;
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
 /// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
@@ -167,7 +169,8 @@ pub(crate) fn lay_out<P: Described>(
         };
         let before = known.iter().position(is_same);
         let group = before.unwrap_or_else(|| {
-            let whole = is_focused.then(|| P::label(names, &envelope.message, false));
+            let whole = is_focused
+                .then(|| P::label(&names.shortened(CITED_LENGTH), &envelope.message, false));
             let whole =
                 whole.filter(|it| 2.0 * half(it, frame).0 < CITED_WIDTH_SHARE * frame.width);
             let label =

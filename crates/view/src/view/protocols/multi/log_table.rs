@@ -137,6 +137,16 @@ pub fn numbered(command: &str, number: &str) -> String {
     )
 }
 
+/// Returns the vote that a server's cell shows, given the one that it has `learned` or cast, and whether that is the
+/// server's own. A conflict is between votes, so there a learned command must not hide one.
+#[doc(hidden)]
+pub fn shown_vote(cluster: &Cluster, id: ProcessId, slot: u32, learned: Vote) -> (Vote, bool) {
+    let node = cluster.process(id).and_then(|it| it.node.multi());
+    let own = node.and_then(|node| node.acceptor.as_ref()?.vote(slot));
+    let own = own.filter(|own| own.value == learned.value || cluster.has_conflict_in(slot));
+    (own.unwrap_or(learned), own.is_some())
+}
+
 /// Returns whether a server is down and has lost its votes. Its row is then empty.
 #[doc(hidden)]
 pub fn has_lost_disk(cluster: &Cluster, id: ProcessId) -> bool {

@@ -56,7 +56,7 @@ fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
     ];
     all.retain(|_| setup.heartbeat.is_some());
     if setup.extensions.lease.is_some() {
-        all.push((Symbol::Countdown("lease"), "lease"));
+        all.push((Symbol::Countdown("lease"), "lease or grant"));
         all.push((Symbol::Circle("lease", 2), "Grant"));
     }
     all.extend(MESSAGES);

@@ -5,7 +5,7 @@ use crate::base::phrase;
 use crate::protocol::Any;
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
-use crate::view::log_table::{self, LogTable, State, in_cell};
+use crate::view::log_table::{self, LogTable, State, in_cell, shown_vote};
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 const LEGEND: [(Mark, &str); 3] = [
@@ -73,25 +73,16 @@ fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize
             ..Cell::default()
         };
     };
-    // A server can learn a command from others' votes, and vote for it again in a later ballot.
-    let node = moment
-        .cluster
-        .process(row.id)
-        .and_then(|it| it.node.multi());
-    let own = node.and_then(|node| node.acceptor.as_ref()?.vote(log.slots[index].slot));
-    // A conflict is between votes, so a learned command must not hide one.
-    let has_conflict = moment.cluster.has_conflict_in(log.slots[index].slot);
-    let vote = own.filter(|_| has_conflict).unwrap_or(vote);
-    let own = own.filter(|own| own.value == vote.value);
+    let (vote, is_own) = shown_vote(moment.cluster, row.id, log.slots[index].slot, vote);
     Cell {
         mark: match state {
             _ if log.is_wrong(row, index, moment.cluster) => Mark::Wrong,
             State::Empty | State::Voted => Mark::Pale,
             State::Chosen | State::Executed => Mark::Framed,
         },
-        hue: Some(Hues(moment.setup).of_vote(own.unwrap_or(vote))),
+        hue: Some(Hues(moment.setup).of_vote(vote)),
         text: in_cell(moment.cluster, vote.value).0,
-        detail: match own.map(|own| own.ballot) {
+        detail: match is_own.then_some(vote.ballot) {
             None => phrase!["learned"],
             // An author's label, such as 5, could be taken for a part of the command.
             Some(ballot) if moment.setup.extensions.labels.get(ballot).is_some() => {

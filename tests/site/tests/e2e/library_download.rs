@@ -1,0 +1,41 @@
+//! Tests the download of the built-in scenarios that are not lessons.
+
+use site_tests::{Host, browser_test};
+
+use crate::lazy_loading::fetched;
+
+#[test]
+fn only_a_scenario_that_is_not_a_lesson_downloads_the_library() {
+    browser_test(async |page| {
+        for (id, is_needed) in [
+            ("log-gap", false),
+            ("live-cluster", false),
+            ("amnesia", true),
+        ] {
+            page.open(&format!("?embed&scenario={id}")).await;
+            let files = fetched(&page).await;
+            assert_eq!(files.contains(&"library.json".into()), is_needed, "{id}");
+        }
+        assert!(page.title().await.contains("an acceptor that forgets"));
+    });
+}
+
+#[test]
+fn a_failed_download_is_reported_and_can_be_retried() {
+    browser_test(async |page| {
+        let host = Host::serve().await;
+        let page = page.on_host(&host);
+        let library = host.read("library.json");
+        host.write("library.json", "<html>A login page</html>");
+        page.open("?scenario=hello").await;
+        page.click_button("Scenarios: Hello").await;
+        page.wait_until("the error is shown", async |page| {
+            page.eval("return document.body.textContent.includes('could not be downloaded')")
+                .await
+        })
+        .await;
+        host.write("library.json", &library);
+        page.click_button("Close scenarios").await;
+        page.open_scenario("Hello", "amnesia").await;
+    });
+}
