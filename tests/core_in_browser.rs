@@ -46,7 +46,7 @@ fn random_schedules_give_the_same_events_as_natively() {
 
 #[wasm_bindgen_test]
 fn built_in_scenarios_give_the_same_events_as_natively() {
-    assert_eq!(digests(), include_str!("library/digests.txt"));
+    assert_eq!(digests(), include_str!("library_digests.txt"));
     for (id, _) in BUILT_IN {
         let scenario = built_in(id).unwrap();
         let again = paxos_playground::scenario::Scenario::parse(&scenario.to_json());

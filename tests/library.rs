@@ -17,7 +17,7 @@ use support::library::{digests, run_scenario};
 #[test]
 fn every_scenario_matches_its_golden_transcript() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/library");
-    expect_file![folder.join("digests.txt")].assert_eq(&digests());
+    expect_file!["library_digests.txt"].assert_eq(&digests());
     for (id, _) in BUILT_IN {
         let (happened, _) = run_scenario(&built_in(id).unwrap());
         expect_file![folder.join(id).with_extension("txt")].assert_eq(&happened);
@@ -25,7 +25,7 @@ fn every_scenario_matches_its_golden_transcript() {
     let files = fs::read_dir(folder).unwrap();
     assert_eq!(
         files.count(),
-        BUILT_IN.len() + 1,
+        BUILT_IN.len(),
         "a transcript has no scenario"
     );
 }

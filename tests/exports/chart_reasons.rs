@@ -42,6 +42,11 @@ fn trimming_keeps_an_uncounted_promise_and_an_earlier_choice() {
     let chosen = format!("{STARTED}P accept -> A B\nQ proposes y\nnote: here\nQ prepare -> B C");
     let lanes = lanes_from_note(&chosen);
     assert!(lanes.contains("x was chosen by A, B"), "{lanes}");
+    let forgotten = text(
+        &super::play("amnesia").part(Millis(340)..=Millis(10_000)),
+        View::Lanes,
+    );
+    assert!(forgotten.contains("has lost its vote"), "{forgotten}");
 }
 
 #[test]

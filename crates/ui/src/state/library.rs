@@ -2,8 +2,10 @@
 
 use std::cell::RefCell;
 
+use gloo_timers::callback::Timeout;
 use js_sys::futures::JsFuture;
-use wasm_bindgen::JsCast;
+use js_sys::{Array, Function, Promise};
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
 use yew::platform::spawn_local;
 
@@ -12,6 +14,9 @@ use crate::scenario::load_library;
 /// The error if the download fails.
 pub const NOT_LOADED: &str =
     "The built-in scenarios could not be downloaded. Check the connection and try again.";
+
+/// How long the server may take to answer, in milliseconds.
+const PATIENCE: u32 = 12_000;
 
 /// Takes whether the download has succeeded.
 type Waiter = Box<dyn FnOnce(bool)>;
@@ -22,7 +27,11 @@ thread_local! {
 
 /// Downloads the scenarios, and returns `None` if that fails.
 pub async fn download() -> Option<()> {
-    let response = JsFuture::from(web_sys::window()?.fetch_with_str("./library.json"));
+    let request = web_sys::window()?.fetch_with_str("./library.json");
+    let timeout = Promise::new(&mut |_, reject: Function| {
+        Timeout::new(PATIENCE, move || drop(reject.call0(&JsValue::NULL))).forget();
+    });
+    let response = JsFuture::from(Promise::race(&Array::of2(&request, &timeout)));
     let text = response.await.ok()?.unchecked_into::<Response>().text();
     let text = JsFuture::from(text.ok()?).await.ok()?.as_string()?;
     load_library(text).then_some(())

@@ -5,8 +5,9 @@ use site_tests::{Page, Pointer, browser_test};
 use crate::lesson_layout::show_step;
 
 async fn texts(page: &Page, selector: &str) -> Vec<String> {
-    let script =
-        format!("return [...document.querySelectorAll('{selector}')].map(e => e.textContent)");
+    let script = format!(
+        "return [...document.querySelectorAll('{selector}')].filter(e => e.getBoundingClientRect().width).map(e => e.textContent)"
+    );
     page.eval(&script).await
 }
 
@@ -58,7 +59,7 @@ fn a_tap_on_a_server_presses_no_button_of_the_card_that_it_opens() {
         page.open_lesson("Hello", "log-slots").await;
         show_step(&page, 8).await;
         page.click_button("Try it").await;
-        page.tap(Pointer::Finger, page.position_of("C").await).await;
+        page.tap(Pointer::Touch, page.position_of("C").await).await;
         page.button("Crash C").await;
         assert_eq!(texts(&page, ".now h2").await, ["Your turn"]);
     });

@@ -50,7 +50,7 @@ fn next_and_back_step_through_notes_and_the_buttons_do_not_move() {
             page.state().await.learned.as_deref() == Some("Hello")
         })
         .await;
-        go_to_note(&page, NEXT, "Your turn").await;
+        go_to_note(&page, NEXT, "Takeaway").await;
         assert!(!page.state().await.playing, "playback has stopped");
         go_to_note(&page, BACK, "L knows").await;
         go_to_note(&page, BACK, "Chosen").await;
@@ -68,7 +68,7 @@ fn notes_follow_playback_and_the_n_and_p_keys() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         page.wait_until("the last note is shown", async |page| {
-            note_title(page).await == "Your turn"
+            note_title(page).await == "Takeaway"
         })
         .await;
         page.press_key("p").await;
@@ -78,7 +78,7 @@ fn notes_follow_playback_and_the_n_and_p_keys() {
         .await;
         page.press_key("n").await;
         page.wait_until("the next note is shown", async |page| {
-            note_title(page).await == "Your turn"
+            note_title(page).await == "Takeaway"
         })
         .await;
     });

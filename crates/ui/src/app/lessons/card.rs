@@ -246,7 +246,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_caption =
         page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
     html! {
-        <div class={classes!("alternatives", end.map(|_| "at-end"))}>
+        <div class={classes!("alternatives", (end.is_some() || may_retry).then_some("at-end"))}>
             if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&task) }</p>
             }

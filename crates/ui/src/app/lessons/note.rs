@@ -166,10 +166,10 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     }
 }
 
-/// Scrolls the lesson's card into view, which on a phone may be behind a panel. Draws nothing.
+/// Scrolls the caption into view, which on a phone may be behind a panel. Draws nothing.
 #[component]
 fn Reveal() -> Html {
-    use_effect_with((), |()| find(".story").iter().for_each(reveal));
+    use_effect_with((), |()| find(".telling").iter().for_each(reveal));
     Html::default()
 }
 

@@ -144,7 +144,7 @@ fn operation_bar(
         <g key={index} class={classes!(state, is_read.then_some("read"))}>
             <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
             <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
-            <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="11" />
+            <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="6" />
             <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
         </g>
     }

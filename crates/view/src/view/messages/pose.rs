@@ -121,7 +121,7 @@ pub(crate) fn nearest_free(area: Area, taken: &[Area], size: (f64, f64)) -> Opti
             );
             if best.is_none_or(|it| distance < it.0)
                 && moved.is_inside(size)
-                && taken.iter().all(|it| moved.grown(2.0).covers(it) == 0.0)
+                && taken.iter().all(|it| moved.grown(GAP).covers(it) == 0.0)
             {
                 best = Some((distance, moved));
             }

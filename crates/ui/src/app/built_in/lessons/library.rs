@@ -155,7 +155,7 @@ pub fn Library(props: &LibraryProps) -> Html {
             <p class="unseen" role="status">
                 { if wanted.is_empty() { String::new() } else { format!("{} scenario{}", found.len(), if found.len() == 1 { "" } else { "s" }) } }
             </p>
-            if found.is_empty() {
+            if found.is_empty() && problem.is_none() {
                 <p class="nothing">{ "No scenario matches." }</p>
             }
             <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />

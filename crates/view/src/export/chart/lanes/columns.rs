@@ -2,7 +2,7 @@
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
 use crate::protocol::{HasKind as _, Kind};
-use crate::simulation::{Envelope, Fact, LossReason};
+use crate::simulation::{Envelope, Fact, LossReason, Stored};
 use crate::view::description::Described;
 use crate::view::gist::{Adoption, Gist};
 use crate::view::table::Tone;
@@ -78,8 +78,8 @@ struct Builder<'a, P: Described> {
     votes: Vec<(Vote, usize, usize)>,
     /// What each lane has stored at the start of a trimmed run.
     earlier: Vec<Earlier>,
-    /// The description of the first choice, if that is trimmed off.
-    earlier_choice: Option<String>,
+    /// The headings and colors of the first choice and of lost votes, if those are trimmed off.
+    trimmed: Vec<(String, &'static str)>,
     /// What the latest step says that has no cell, such as that a learner learns a value.
     said: Option<String>,
     /// For each lane, the number of columns up to its last cell.
@@ -106,7 +106,7 @@ impl Lanes {
             },
             seen: vec![0; acceptors.len()],
             earlier: vec![(None, None); acceptors.len()],
-            earlier_choice: None,
+            trimmed: Vec::new(),
             said: None,
             acceptors,
             requests: Vec::new(),
@@ -207,21 +207,17 @@ impl<'a, P: Described> Builder<'a, P> {
             }
             Fact::Crashed {
                 process, stored, ..
-            } if index < source.start => {
-                if let Some((vote, promise)) =
-                    self.lane(*process).map(|lane| &mut self.earlier[lane])
-                {
-                    vote.take_if(|_| stored.lost_vote().is_some());
-                    promise.take_if(|_| stored.lost_promise().is_some());
-                }
-            }
+            } if index < source.start => self.crash_earlier(*process, stored),
             Fact::Chosen {
                 vote,
                 voted_by,
                 before: None,
                 ..
             } if index < source.start => {
-                self.earlier_choice = Some(source.earlier_choice(*vote, voted_by));
+                self.trimmed.push((
+                    source.earlier_choice(*vote, voted_by),
+                    color_of(Tone::Chosen),
+                ));
             }
             _ if index < source.start => {}
             Fact::Lost { envelope, why } => _ = self.lose_request(events, envelope, *why),
@@ -250,6 +246,18 @@ impl<'a, P: Described> Builder<'a, P> {
                     self.lanes.columns[column].is_change = true;
                 }
             }
+        }
+    }
+
+    /// Erases what a crash that is trimmed off has erased.
+    fn crash_earlier(&mut self, id: ProcessId, stored: &Stored) {
+        let Some((vote, promise)) = self.lane(id).map(|lane| &mut self.earlier[lane]) else {
+            return;
+        };
+        promise.take_if(|_| stored.lost_promise().is_some());
+        if vote.take_if(|_| stored.lost_vote().is_some()).is_some() {
+            self.trimmed
+                .push((format!("{} has lost its vote", self.source.name(id)), RED));
         }
     }
 
@@ -292,8 +300,8 @@ impl<'a, P: Described> Builder<'a, P> {
         let (source, earlier) = (self.source, std::mem::take(&mut self.earlier));
         let heading = |text: &str| Some((text.to_owned(), SOFT));
         let [mut votes, mut promises] = [None; 2];
-        if let Some(text) = self.earlier_choice.take() {
-            self.open(0, Some((text, color_of(Tone::Chosen))), None);
+        for heading in std::mem::take(&mut self.trimmed) {
+            self.open(0, Some(heading), None);
         }
         for (lane, vote) in earlier
             .iter()
