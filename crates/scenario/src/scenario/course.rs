@@ -23,22 +23,24 @@ impl Lesson {
 
 /// Returns the text from the end of `key` to the next quotation mark.
 const fn text_after(file: &'static str, key: &str) -> &'static str {
-    let rest = file.split_at(find(file, key) + key.len()).1;
-    rest.split_at(find(rest, "\"")).0
+    let start = find(file, key)
+        .expect("a lesson needs a question and a takeaway, with one space after the colon");
+    let rest = file.split_at(start + key.len()).1;
+    rest.split_at(find(rest, "\"").expect("a text ends")).0
 }
 
-const fn find(text: &str, part: &str) -> usize {
+/// Like [`str::find`], which is not available at compile time.
+pub(super) const fn find(text: &str, part: &str) -> Option<usize> {
     let (text, part) = (text.as_bytes(), part.as_bytes());
     let (mut start, mut matched) = (0, 0);
     while matched < part.len() {
-        assert!(
-            start + matched < text.len(),
-            "a lesson's file needs lesson.question and lesson.takeaway, with one space after the colon"
-        );
+        if start + matched == text.len() {
+            return None;
+        }
         (start, matched) = match text[start + matched] == part[matched] {
             true => (start, matched + 1),
             false => (start + 1, 0),
         };
     }
-    start
+    Some(start)
 }

@@ -1,6 +1,6 @@
 //! The built-in scenarios, in the groups of the web page's menu. Each id names a file in `library/`.
 
-use super::course::Lesson;
+use super::course::{Lesson, find};
 
 macro_rules! library {
     (@files $($id:literal)*) => {
@@ -174,7 +174,7 @@ pub const LESSONS: [Lesson; 12] = [
 
 const fn named(id: &str) -> Lesson {
     let mut index = 0;
-    while !COURSE[index].id.eq_ignore_ascii_case(id) {
+    while COURSE[index].id.len() != id.len() || find(COURSE[index].id, id).is_none() {
         index += 1;
     }
     COURSE[index]
