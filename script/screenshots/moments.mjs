@@ -36,7 +36,11 @@ const FIVE_SERVERS = {
   script: proposals('S1', 'S5'),
 };
 
-const LOG = { ...FIVE_SERVERS, protocol: 'multi-paxos' };
+const LOG = {
+  ...FIVE_SERVERS,
+  protocol: 'multi-paxos',
+  script: FIVE_SERVERS.script.map((proposal, index) => ({ ...proposal, value: `set x ${index + 1}` })),
+};
 
 /** @type {(id: string, steps: number) => (visit: Visit) => Promise<void>} */
 const lesson = (id, steps) => async visit => {

@@ -343,10 +343,10 @@ fn a_trimmed_run_keeps_what_explains_its_start() {
         .clone()
         .part(arrivals[arrivals.len() - 2]..=Millis(9000));
     expect![[r#"
-           x was chosen by A, B  Earlier votes  Earlier promises  P’s Accept, later
-        A                          vote 1.P: x
-        B                                         promise 1.Q
-        C                                         promise 1.Q       reject 1.P < 1.Q
+           x was chosen by A, B  B has lost its vote  Earlier votes  Earlier promises  P’s Accept, later
+        A                                               vote 1.P: x
+        B                                                              promise 1.Q
+        C                                                              promise 1.Q       reject 1.P < 1.Q
         An acceptor's promise has decreased
         Broken rule: Acceptors forget everything in a crash.
     "#]]

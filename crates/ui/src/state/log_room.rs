@@ -19,7 +19,7 @@ const FONTS: [(f64, &str); 4] = [
 /// The stage width in pixels below which the log always goes under the cluster.
 const SIDE_BY_SIDE: f64 = 560.0;
 /// The least height in pixels that the cluster keeps otherwise.
-const CLUSTER: f64 = 290.0;
+const CLUSTER: f64 = 250.0;
 /// The log's fraction of the stage's height if it is below the cluster, and of its width if it is beside it, as in
 /// `log.css`.
 const SHARE: f64 = 0.47;
@@ -58,7 +58,8 @@ impl Room {
             within(width, height * SHARE, true),
             within(width * SHARE, height, false),
         );
-        let is_better = below.font.0 > beside.font.0 && height * (1.0 - SHARE) >= CLUSTER;
+        let is_better =
+            !below.is_tight && below.font.0 >= beside.font.0 && height * (1.0 - SHARE) >= CLUSTER;
         if width < SIDE_BY_SIDE || is_better {
             below
         } else {
@@ -79,6 +80,7 @@ mod tests {
         };
         assert_eq!(room(940.0, 690.0, 3, 44.0), (18.0, true, false));
         assert_eq!(room(940.0, 690.0, 5, 150.0), (15.0, false, false));
+        assert_eq!(room(680.0, 520.0, 3, 44.0), (18.0, true, false));
         assert_eq!(room(680.0, 340.0, 3, 44.0), (12.0, false, false));
         assert_eq!(room(390.0, 480.0, 3, 44.0), (13.0, true, false));
         assert_eq!(room(390.0, 480.0, 5, 150.0), (12.0, true, true));

@@ -51,7 +51,7 @@ pub const MULTI_PAXOS: Profile = Profile {
 
 fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
     let mut all = vec![
-        (Symbol::Countdown("asks"), "election timer"),
+        (Symbol::Countdown("asks election"), "election timer"),
         (Symbol::Circle("answers", 3), "Heartbeat"),
     ];
     all.retain(|_| setup.heartbeat.is_some());
