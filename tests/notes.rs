@@ -13,6 +13,7 @@ use paxos_playground::history::Run;
 use paxos_playground::protocol::single::{Amnesia, Invariant};
 use paxos_playground::scenario::{BUILT_IN, Note, Scenario, When, built_in};
 use paxos_playground::simulation::{Command, Fact, MessageId, Millis};
+use paxos_playground::view::log_table::slots_in_use;
 use paxos_playground::view::pace::{SHORTEST_FLIGHT, pace};
 
 fn run(scenario: Scenario) -> Run {
@@ -71,9 +72,11 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
     let chosen = |value: &str| {
         let quorum = cluster.quorums().phase2();
         let mut tallies = cluster.votes_cast().iter();
-        tallies.any(|tally| {
-            tally.voted_by.len() >= quorum && **cluster.text(tally.vote.value) == *value
-        })
+        let mut log = (1..=slots_in_use(cluster)).filter_map(|slot| cluster.chosen_in(slot));
+        log.any(|vote| **cluster.text(vote.value) == *value)
+            || tallies.any(|tally| {
+                tally.voted_by.len() >= quorum && **cluster.text(tally.vote.value) == *value
+            })
     };
     for value in &proposed_values(run) {
         // Whether the text states this about the value, as opposed to asking it or waiting "until" it holds.
