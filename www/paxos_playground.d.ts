@@ -576,10 +576,12 @@ export interface Scenario {
    * update when the reader changes them. `about` lists the processes (by id) and messages that the note refers to. If
    * one of them does not exist when the note is due, the note is left out.
    */
-  notes?: ({ title?: string; text: string; about?: (string | MessageName)[] } & (
+  notes?: ({ title?: string; text: string; about?: (string | MessageName)[]; show?: unknown } & (
     | { at: number }
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
+  /** The exercise of a built-in scenario. Like a note's `show`, it has no effect in other scenarios. */
+  lesson?: unknown;
   /** Whether the ballot table is on. By default it is if the scenario asks for a second ballot. */
   table?: boolean;
   /** The picture that figures, embeds and SVG exports show. */
