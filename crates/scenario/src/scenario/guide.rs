@@ -13,9 +13,6 @@ use super::library::IDS;
 use super::lookup::text_of;
 use super::{Occasion, json, limits};
 
-/// An exercise is checked for each frame, so only the start of a long run counts.
-const MAX_EVENTS: usize = 3_000;
-
 /// The guide to a built-in scenario.
 #[derive(Debug, Default)]
 pub struct Guide {
@@ -188,7 +185,7 @@ impl Show {
 impl Check {
     /// Returns whether the exercise is done at the run's current moment.
     pub fn is_met_by(&self, run: &Run) -> bool {
-        let mut events = run.events().iter().take(MAX_EVENTS);
+        let mut events = run.events().iter();
         let mut patterns = self.done.iter();
         patterns.all(|pattern| events.any(|event| pattern.matches(run, &event.fact)))
     }

@@ -61,11 +61,29 @@ impl Page {
 
     /// Returns what the exercise has shown, once the reader has done it.
     pub fn exercise_result(&self) -> Option<String> {
-        let bookmark = self.notes.bookmark.as_ref().filter(|it| it.has_ended)?;
-        let check = self.guide().filter(|_| has_tools())?.check.as_ref()?;
-        let is_done =
-            self.is_experiment() && check.is_met_by(self.session.borrow().run().built_in()?);
-        is_done.then(|| bookmark.scenario.filled_in(&check.result))
+        let check = self
+            .guide()
+            .filter(|_| self.notes.is_exercise_done)?
+            .check
+            .as_ref()?;
+        Some(
+            self.notes
+                .bookmark
+                .as_ref()?
+                .scenario
+                .filled_in(&check.result),
+        )
+    }
+
+    /// Checks whether the reader has done the exercise, which scans the run's events.
+    pub(super) fn check_exercise(&mut self) {
+        let has_ended = self.notes.bookmark.as_ref().is_some_and(|it| it.has_ended);
+        let is_met = || {
+            let check = self.guide()?.check.as_ref()?;
+            Some(check.is_met_by(self.session.borrow().run().built_in()?))
+        };
+        self.notes.is_exercise_done =
+            has_tools() && has_ended && self.is_experiment() && is_met() == Some(true);
     }
 
     /// Shows the original lesson at the moment at which its exercise starts.

@@ -127,6 +127,8 @@ pub struct Notes {
     pub(super) bookmark: Option<Bookmark>,
     /// The note at which the reader has started the lesson's exercise.
     pub(super) trying: Option<usize>,
+    /// Whether the run shows what the exercise asks for.
+    pub(super) is_exercise_done: bool,
     /// Whether the editor for the run's notes is open.
     pub is_editing: bool,
     /// The note whose fields the editor shows.

@@ -72,6 +72,7 @@ impl Page {
         }
         page.notes.is_editing &= page.is_narrated();
         page.update_bookmark();
+        page.check_exercise();
         if had_quiz && is_edit && page.session.borrow().run().is_touched() {
             page.notify(
                 "The quiz covers only the unchanged run. Restart for its questions.".into(),
