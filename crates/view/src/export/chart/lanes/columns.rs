@@ -1,8 +1,10 @@
 //! Turns a run's events into the columns of the lanes.
 
+mod promises;
+mod trimmed;
+
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
-use crate::protocol::{HasKind as _, Kind};
-use crate::simulation::{Envelope, Fact, LossReason, Stored};
+use crate::simulation::{Envelope, Fact, LossReason};
 use crate::view::description::Described;
 use crate::view::gist::{Adoption, Gist};
 use crate::view::table::Tone;
@@ -49,20 +51,6 @@ enum Fate {
     Ignored,
     /// A broken rule counts it for a later ballot.
     Stale,
-}
-
-impl Promise {
-    /// Returns what to add to its cell. Without that, the proposer would seem to ignore a vote, or to wait or retry for
-    /// no reason.
-    fn remark(&self, has_proposed: bool) -> &'static str {
-        match self.fate {
-            Fate::Lost => ", lost",
-            Fate::Stale => ", counted for a later ballot",
-            Fate::InFlight if !has_proposed => ", not received",
-            _ if self.has_vote => ", not counted",
-            _ => "",
-        }
-    }
 }
 
 struct Builder<'a, P: Described> {
@@ -132,16 +120,7 @@ impl Lanes {
                 let column = builder.open(events, None, None);
                 builder.add_adoption(attempt, column);
             }
-            let attempt = &builder.attempts[attempt];
-            for promise in &attempt.uncounted {
-                let cells = promise
-                    .column
-                    .map(|it| &mut builder.lanes.columns[it].cells);
-                let cells = cells.into_iter().flatten();
-                cells
-                    .filter(|cell| cell.lane == promise.lane)
-                    .for_each(|cell| cell.text += promise.remark(attempt.has_proposed));
-            }
+            builder.add_remarks(attempt);
         }
         builder.lanes
     }
@@ -249,91 +228,6 @@ impl<'a, P: Described> Builder<'a, P> {
         }
     }
 
-    /// Erases what a crash that is trimmed off has erased.
-    fn crash_earlier(&mut self, id: ProcessId, stored: &Stored) {
-        let Some((vote, promise)) = self.lane(id).map(|lane| &mut self.earlier[lane]) else {
-            return;
-        };
-        promise.take_if(|_| stored.lost_promise().is_some());
-        if vote.take_if(|_| stored.lost_vote().is_some()).is_some() {
-            self.trimmed
-                .push((format!("{} has lost its vote", self.source.name(id)), RED));
-        }
-    }
-
-    /// Takes note of the end of a proposer's phase 1.
-    fn send(&mut self, envelope: &Envelope<P::Message>) -> Option<()> {
-        let (ballot, value) = P::subject(&envelope.message);
-        let attempt = self.attempt(envelope.from, ballot?)?;
-        value.map(|_| self.attempts[attempt].has_proposed = true)
-    }
-
-    /// Takes note of the promises that a proposer counts.
-    fn deliver(&mut self, index: usize, envelope: &'a Envelope<P::Message>) -> Option<()> {
-        let source = self.source;
-        self.delivered = Some(envelope);
-        self.said = None;
-        if source.is_ignored(index) {
-            return self.set_fate(envelope, Fate::Ignored);
-        }
-        let lane = self.lane(envelope.from)?;
-        let arrow = P::arrow(&source.names, source.cluster, envelope)?;
-        // Under a broken rule, a proposer also counts the promises for its older ballots.
-        let attempt = self
-            .attempts
-            .iter_mut()
-            .rfind(|it| it.proposer == envelope.to)?;
-        attempt
-            .reports
-            .extend(arrow.reports.iter().map(|&(_, vote)| (lane, vote)));
-        let message = &envelope.message;
-        if message.kind().is_first_phase() && P::subject(message).0 == Some(attempt.ballot) {
-            attempt.uncounted.retain(|it| it.lane != lane);
-            return None;
-        }
-        let is_promise = message.kind() == Kind::Promise;
-        is_promise.then(|| self.set_fate(envelope, Fate::Stale))?
-    }
-
-    /// Opens a trimmed run with what each acceptor has stored.
-    fn add_earlier(&mut self) {
-        let (source, earlier) = (self.source, std::mem::take(&mut self.earlier));
-        let heading = |text: &str| Some((text.to_owned(), SOFT));
-        let [mut votes, mut promises] = [None; 2];
-        for heading in std::mem::take(&mut self.trimmed) {
-            self.open(0, Some(heading), None);
-        }
-        for (lane, vote) in earlier
-            .iter()
-            .enumerate()
-            .filter_map(|(lane, it)| Some((lane, it.0?)))
-        {
-            let column = *votes.get_or_insert_with(|| self.open(0, heading("Earlier votes"), None));
-            let color = source.color_of_vote(vote);
-            self.votes.push((vote, lane, column));
-            self.add_cell(
-                column,
-                Cell::new(lane, 0, source.vote(vote), Look::Solid, color),
-            );
-        }
-        for (lane, (ballot, proposer)) in earlier
-            .iter()
-            .enumerate()
-            .filter_map(|(lane, it)| Some((lane, it.1?)))
-        {
-            let column =
-                *promises.get_or_insert_with(|| self.open(0, heading("Earlier promises"), None));
-            if let Some(promise) = self.uncounted(proposer, ballot, lane) {
-                promise.column = Some(column);
-            }
-            let text = source.with_ballot("promise", ballot);
-            self.add_cell(
-                column,
-                Cell::new(lane, 0, text, Look::Hollow, source.color(proposer)),
-            );
-        }
-    }
-
     fn step(&mut self, index: usize, id: ProcessId, gist: Gist) -> Option<()> {
         let source = self.source;
         let (ballot, text, look) = match gist {
@@ -397,49 +291,6 @@ impl<'a, P: Described> Builder<'a, P> {
         };
         self.add_cell(column, Cell::new(lane, index + 1, text, look, color));
         Some(())
-    }
-
-    /// Drops the heading of a request whose first answer is trimmed off, so that a later answer does not get it.
-    fn skip(&mut self, request: Request) -> Option<()> {
-        let (proposer, ballot, value) = request;
-        self.answered.push(request);
-        let attempt = self.attempt(proposer, ballot)?;
-        let attempt = &mut self.attempts[attempt];
-        attempt.opening = None;
-        attempt.adoption.take_if(|_| value.is_some()).map(drop)
-    }
-
-    /// Takes note of a promise, until its proposer counts it.
-    fn promise(&mut self, request: Request, lane: usize, column: Option<usize>, has_vote: bool) {
-        if let Some(attempt) = self.attempt(request.0, request.1) {
-            self.attempts[attempt].uncounted.push(Promise {
-                lane,
-                column,
-                has_vote,
-                fate: Fate::InFlight,
-            });
-        }
-    }
-
-    fn uncounted(
-        &mut self,
-        proposer: ProcessId,
-        ballot: Ballot,
-        lane: usize,
-    ) -> Option<&mut Promise> {
-        let attempt = self.attempt(proposer, ballot)?;
-        let mut promises = self.attempts[attempt].uncounted.iter_mut();
-        promises.rfind(|it| it.lane == lane)
-    }
-
-    /// Takes note of why a promise is not counted. A vote counts whether or not anyone hears of it.
-    fn set_fate(&mut self, envelope: &Envelope<P::Message>, fate: Fate) -> Option<()> {
-        let message = &envelope.message;
-        let lane = self
-            .lane(envelope.from)
-            .filter(|_| message.kind().is_first_phase() && !envelope.copy)?;
-        let promise = self.uncounted(envelope.to, P::subject(message).0?, lane);
-        promise.map(|it| it.fate = fate)
     }
 
     /// Marks a request that never reaches its acceptor: after the crash or cut that loses it, or else in the column of
