@@ -1,14 +1,11 @@
 //! Words for the progress toward a quorum.
 
-/// The end of a text from [`progress`].
-pub(crate) const TO_GO: &str = " to go";
-
 /// Describes the progress toward a quorum, such as "1 vote to go". `reply` is "promise" or "vote". A text like "1 of 2
 /// votes" would read as a share of all acceptors.
 pub(crate) fn progress((have, need): (u16, u16), reply: &str) -> String {
     let (count, end) = match need.saturating_sub(have) {
         0 => (have, ""),
-        missing => (missing, TO_GO),
+        missing => (missing, " to go"),
     };
     format!("{count} {reply}{}{end}", if count == 1 { "" } else { "s" })
 }

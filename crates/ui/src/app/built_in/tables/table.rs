@@ -21,7 +21,7 @@ use crate::view::description::Described;
 use crate::view::ledger::Ledger;
 use crate::view::log_status::conflicting_commands;
 use crate::view::log_table::{Column, LogTable, Row, State, has_lost_disk, in_cell, shown_vote};
-use crate::view::server::{Role, shortfall};
+use crate::view::server::{Detail, Role, shortfall};
 
 impl LogReader for Ledger {
     fn read(&mut self, run: &Run) -> &Ledger {
@@ -103,10 +103,10 @@ impl LogReader for Ledger {
 /// lagging server, so this says instead why it has none.
 fn state(cluster: &Cluster, row: &Row, ledger: &Ledger, known: bool) -> String {
     if Any::has_left(cluster, row.id) {
-        return Role::Removed.name().into();
+        return Detail::Removed.text();
     }
     if has_lost_disk(cluster, row.id) {
-        return "disk lost".into();
+        return Detail::DiskLost.text();
     }
     let numbers = ledger.numbers(row.id).filter(|_| known).take(8);
     Vec::from_iter(numbers.map(|(key, number)| format!("{key}={number}"))).join(" ")

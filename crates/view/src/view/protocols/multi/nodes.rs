@@ -8,7 +8,6 @@ use crate::view::face::parts::Tint;
 use crate::view::face::round::crown_area;
 use crate::view::geometry::{Point, Shape};
 use crate::view::node::{Badge, Countdown, Field, Node};
-use crate::view::progress::TO_GO;
 use crate::view::server::{Role, Status, lease_ring};
 
 /// Describes a process, as the process `viewer` knows it if one is given. Returns `None` unless the process runs
@@ -55,15 +54,8 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
         badges: badges.into_iter().flatten().collect(),
         ..Node::default()
     };
-    if !status.waits.is_empty() {
-        // Also offer a short form: "2 to go" for "2 promises to go", or else the text without its last word, such as a
-        // command without its number.
-        let (counted, waits) = (status.waits.strip_suffix(TO_GO), &*status.waits);
-        let brief = counted.unwrap_or(waits).rsplit_once(' ');
-        let end = counted.map_or("", |_| TO_GO);
-        let brief = brief.map(|(brief, _)| brief.trim_end_matches(',').to_owned() + end);
-        let texts = [waits.to_owned()].into_iter().chain(brief);
-        let texts = texts.map(|text| phrase![text]).collect();
+    let texts = Vec::from_iter(status.detail.texts().into_iter().map(|text| phrase![text]));
+    if !texts.is_empty() {
         node.fields
             .push(Field::new("status", Some((Tint::Nobody, texts))));
     }

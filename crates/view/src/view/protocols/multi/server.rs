@@ -11,12 +11,67 @@ use crate::view::progress::progress;
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
-/// The caption of a leader that cannot reach a quorum. It has a no-break space, because captions are shortened by
-/// cutting at an ordinary space.
-const NO_QUORUM: &str = "no\u{a0}quorum";
-const SLOW_CLOCK: &str = "slow\u{a0}clock";
-const DISK_LOST: &str = "disk\u{a0}lost";
-const STILL_NEEDED: &str = "needed";
+/// What a status says besides the role.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)]
+pub enum Detail {
+    /// Nothing.
+    None,
+    /// A client waits for the reply to this command.
+    Command(String),
+    /// A candidate has this many promises, and needs that many.
+    Promises((u16, u16)),
+    /// A leader has this many votes, and needs that many.
+    Votes((u16, u16)),
+    /// The viewer believes that this server leads.
+    Presumed,
+    /// A leader cannot reach a quorum.
+    NoQuorum,
+    /// The clock is slow.
+    SlowClock {
+        /// Whether the server is also a leader that cannot reach a quorum.
+        is_stale: bool,
+    },
+    /// A crash has erased the disk.
+    DiskLost,
+    /// A former member's successors still need its log.
+    StillNeeded,
+    /// A crashed server is no longer a member.
+    Removed,
+}
+
+impl Detail {
+    /// Returns its text, followed by shorter alternatives.
+    pub fn texts(&self) -> Vec<String> {
+        let counted = |(have, need): (u16, u16), reply| {
+            let mut texts = vec![progress((have, need), reply)];
+            texts.extend((have < need).then(|| format!("{} to go", need - have)));
+            texts
+        };
+        let fixed = |texts: &[&str]| Vec::from_iter(texts.iter().map(|&it| it.into()));
+        match self {
+            Self::None => Vec::new(),
+            // The last word of a command is its number.
+            Self::Command(text) => fixed(&[text, text.rsplit_once(' ').map_or(text, |it| it.0)]),
+            Self::Promises(count) => counted(*count, "promise"),
+            Self::Votes(count) => counted(*count, "vote"),
+            Self::Presumed => fixed(&["presumably"]),
+            Self::NoQuorum => fixed(&["no\u{a0}quorum"]),
+            Self::SlowClock { is_stale: true } => {
+                fixed(&["slow\u{a0}clock, no\u{a0}quorum", "slow\u{a0}clock"])
+            }
+            Self::SlowClock { .. } => fixed(&["slow\u{a0}clock"]),
+            Self::DiskLost => fixed(&["disk\u{a0}lost"]),
+            Self::StillNeeded => fixed(&["needed"]),
+            Self::Removed => fixed(&[Role::Removed.name()]),
+        }
+    }
+
+    /// Returns its longest text.
+    pub fn text(&self) -> String {
+        self.texts().into_iter().next().unwrap_or_default()
+    }
+}
 
 /// The current role of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,19 +130,31 @@ pub struct Status {
     pub ballot: Option<Ballot>,
     /// The thing that it is waiting for, such as "1 promise to go", or a fault. Empty if there is neither.
     pub waits: String,
+    pub(crate) detail: Detail,
 }
 
 impl Status {
+    fn new(role: Role, ballot: Option<Ballot>, detail: Detail) -> Self {
+        Self {
+            role,
+            ballot,
+            waits: detail.text(),
+            detail,
+        }
+    }
+
     /// Returns the status of a process, as `viewer` knows it if there is one. Returns `None` unless the process runs
     /// Multi-Paxos.
     pub fn of(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
-        let mut status = Self::by_protocol(cluster, id, viewer)?;
+        let status = Self::by_protocol(cluster, id, viewer)?;
         // No process can tell that a clock is slow, so show that only if there is no viewer.
         if cluster.clock_speed(id) < 100 && viewer.is_none() {
-            status.waits = match status.is_stale() {
-                true => format!("{SLOW_CLOCK}, {NO_QUORUM}"),
-                false => SLOW_CLOCK.into(),
-            };
+            let is_stale = status.is_stale();
+            return Some(Self::new(
+                status.role,
+                status.ballot,
+                Detail::SlowClock { is_stale },
+            ));
         }
         Some(status)
     }
@@ -96,29 +163,23 @@ impl Status {
     fn by_protocol(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let process = cluster.process(id)?;
         let node = process.node.multi()?;
-        let status = |role, ballot, waits| {
-            Some(Self {
-                role,
-                ballot,
-                waits,
-            })
-        };
+        let status = |role, ballot, detail| Some(Self::new(role, ballot, detail));
         if !process.up {
-            return status(Role::Down, None, crash_note(cluster, id, process).into());
+            return status(Role::Down, None, crash_note(cluster, id, process));
         }
         if let Some(client) = &node.client {
             let command = client
                 .wanted()
                 .next()
-                .map(|command| cluster.text(command).to_string());
-            return status(Role::Client, None, command.unwrap_or_default());
+                .map(|command| Detail::Command(cluster.text(command).to_string()));
+            return status(Role::Client, None, command.unwrap_or(Detail::None));
         }
         if let Some(viewer) = viewer.filter(|viewer| *viewer != id) {
             return match highest_known_ballot(cluster.process(viewer)?.node.multi()?) {
                 Some(ballot) if ballot.proposer == id => {
-                    status(Role::Leader, Some(ballot), "presumably".into())
+                    status(Role::Leader, Some(ballot), Detail::Presumed)
                 }
-                _ => status(Role::Unknown, None, String::new()),
+                _ => status(Role::Unknown, None, Detail::None),
             };
         }
         let quorums = cluster.quorums_in(node.chosen() + 1);
@@ -129,14 +190,14 @@ impl Status {
                 promised_by,
                 ..
             }) => {
-                let promises = progress(quorums.promises().count(promised_by), "promise");
+                let promises = Detail::Promises(quorums.promises().count(promised_by));
                 return status(Role::Candidate, Some(*ballot), promises);
             }
             // A leader cannot tell that it has lost its quorum, so show that only if there is no viewer.
             Some(Phase::Leading { ballot, .. })
                 if viewer.is_none() && shortfall(cluster, id, Role::Leader).is_some() =>
             {
-                return status(Role::Leader, Some(*ballot), NO_QUORUM.into());
+                return status(Role::Leader, Some(*ballot), Detail::NoQuorum);
             }
             Some(Phase::Leading { ballot, .. }) => {
                 let replica = node.replica.as_ref()?;
@@ -145,25 +206,27 @@ impl Status {
                     _ => &[],
                 };
                 let own = tallies.iter().find(|tally| tally.vote.ballot == *ballot);
-                let votes =
-                    own.map(|tally| progress(quorums.votes().count(&tally.voted_by), "vote"));
-                return status(Role::Leader, Some(*ballot), votes.unwrap_or_default());
+                let votes = own.map(|tally| Detail::Votes(quorums.votes().count(&tally.voted_by)));
+                return status(Role::Leader, Some(*ballot), votes.unwrap_or(Detail::None));
             }
             _ if cluster.is_still_needed(id) => {
-                return status(Role::Leaving, None, STILL_NEEDED.into());
+                return status(Role::Leaving, None, Detail::StillNeeded);
             }
-            _ if cluster.is_removed(id) => return status(Role::Removed, None, String::new()),
+            _ if cluster.is_removed(id) => return status(Role::Removed, None, Detail::None),
             _ if node.acceptor.is_some() && !cluster.quorums().is_acceptor(id) => Role::Joining,
             _ if node.leader.is_some() => Role::Follower,
             _ if node.acceptor.is_some() => Role::Acceptor,
             _ => Role::Replica,
         };
-        status(role, highest_known_ballot(node), String::new())
+        status(role, highest_known_ballot(node), Detail::None)
     }
 
     /// Returns whether it believes that it leads, but cannot reach a quorum.
     pub fn is_stale(&self) -> bool {
-        self.waits.ends_with(NO_QUORUM)
+        matches!(
+            self.detail,
+            Detail::NoQuorum | Detail::SlowClock { is_stale: true }
+        )
     }
 
     /// Returns its role and ballot, such as "leader 2.C".
@@ -176,7 +239,7 @@ impl Status {
 
     /// Returns whether it has a fault that its role does not show.
     pub(crate) fn has_fault(&self) -> bool {
-        self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK)
+        matches!(self.detail, Detail::DiskLost | Detail::SlowClock { .. })
     }
 }
 
@@ -187,12 +250,12 @@ fn highest_known_ballot(node: &Node) -> Option<Ballot> {
 }
 
 /// Returns the caption below a crashed process, which is usually empty.
-fn crash_note(cluster: &Cluster, id: ProcessId, process: &Process) -> &'static str {
+fn crash_note(cluster: &Cluster, id: ProcessId, process: &Process) -> Detail {
     match () {
-        _ if cluster.is_still_needed(id) => STILL_NEEDED,
-        _ if cluster.is_removed(id) => "removed",
-        _ if process.has_lost_state() && cluster.membership().is_some() => DISK_LOST,
-        _ => "",
+        _ if cluster.is_still_needed(id) => Detail::StillNeeded,
+        _ if cluster.is_removed(id) => Detail::Removed,
+        _ if process.has_lost_state() && cluster.membership().is_some() => Detail::DiskLost,
+        _ => Detail::None,
     }
 }
 
