@@ -6,7 +6,7 @@
 //! of them fit. The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
-use crate::view::geometry::{Point, Way, within};
+use crate::view::geometry::{Point, Way, length, within};
 
 /// A message that needs a resting position.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -49,12 +49,15 @@ const STEPS: i32 = 32;
 const END_MARGIN: f64 = 0.08;
 /// The least clearance around a message, in pixels.
 const GAP: f64 = 5.0;
+/// Half the length of an arrowhead, in pixels.
+const ARROWHEAD: f64 = 5.5;
 
 /// With more messages than this, markers are not moved aside for a label.
 const MAX_TO_REARRANGE: usize = 20;
 
 struct Layout<'a> {
     messages: &'a [Resting],
+    directions: Vec<(f64, f64)>,
     taken: &'a [Area],
     size: (f64, f64),
     /// The area of each placed message, and whether that is its label instead of its marker.
@@ -65,6 +68,7 @@ struct Layout<'a> {
 pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose> {
     let mut layout = Layout {
         messages,
+        directions: messages.iter().map(|it| direction(it.way)).collect(),
         taken,
         size,
         placed: vec![None; messages.len()],
@@ -73,7 +77,7 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for index in with_held(true).chain(with_held(false)) {
         // Place its marker, without a label.
-        layout.place(index, None);
+        layout.place(index, false);
         let is_alike = |group: &&mut Vec<usize>| messages[group[0]].alike == messages[index].alike;
         match groups.iter_mut().find(is_alike) {
             Some(group) => group.push(index),
@@ -85,15 +89,14 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         (0..groups.len()).min_by_key(|&group| -messages[groups[group][0]].half.0 as i32)
     {
         let group = groups.remove(widest);
-        if !group.iter().any(|&index| layout.place_apart(index))
-            && !group.iter().any(|&index| layout.place(index, Some(GAP)))
+        if !group.iter().any(|&index| layout.place(index, true))
             && messages.len() <= MAX_TO_REARRANGE
         {
             group.iter().any(|&index| layout.make_room(index));
         }
     }
     for index in 0..messages.len() {
-        layout.place_apart(index);
+        layout.place(index, true);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,
@@ -131,16 +134,11 @@ pub(crate) fn nearest_free(area: Area, taken: &[Area], size: (f64, f64)) -> Opti
 }
 
 impl Layout<'_> {
-    /// Labels a message far enough from the others for an arrowhead, which is almost as long as half a label is high.
-    fn place_apart(&mut self, index: usize) -> bool {
-        self.place(index, Some(self.messages[index].half.1.max(GAP)))
-    }
-
-    /// Moves a message to the nearest free position, and returns whether there is one. With `label_gap`, it shows its
-    /// label at that distance from other messages. If no position is free, a request for a label changes nothing, and a
-    /// marker takes the position where it covers the least.
-    fn place(&mut self, index: usize, label_gap: Option<f64>) -> bool {
-        let (message, labelled) = (&self.messages[index], label_gap.is_some());
+    /// Moves a message to the nearest free position, with its label if `labelled` is set, and returns whether there is
+    /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where
+    /// it covers the least.
+    fn place(&mut self, index: usize, labelled: bool) -> bool {
+        let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
         let home = if message.share > 0.0 {
             within(message.share, END_MARGIN, 1.0 - END_MARGIN)
@@ -157,7 +155,7 @@ impl Layout<'_> {
             if !(0.0..=1.0).contains(&share) || labelled && !area.is_inside(self.size) {
                 continue;
             }
-            let covered = self.covered(index, area, label_gap.unwrap_or(GAP));
+            let covered = self.covered(index, area);
             if covered == 0.0 {
                 self.placed[index] = Some((area, labelled));
                 return true;
@@ -184,21 +182,60 @@ impl Layout<'_> {
             .iter()
             .for_each(|&marker| self.placed[marker] = None);
         let fits =
-            self.place(index, Some(GAP)) && markers.iter().all(|&marker| self.place(marker, None));
+            self.place(index, true) && markers.iter().all(|&marker| self.place(marker, false));
         if !fits {
             self.placed = before;
         }
         fits
     }
 
-    /// Returns how many square pixels of other things this message would cover, if it keeps `gap` from other messages.
-    fn covered(&self, index: usize, area: Area, gap: f64) -> f64 {
-        let others = self.placed.iter().enumerate();
-        let others = others
-            .filter_map(|(other, placed)| Some(&placed.as_ref().filter(|_| other != index)?.0));
-        let (near, far) = (area.grown(GAP), area.grown(gap));
+    /// Returns how many square pixels of other things this message would cover. Arrowheads count too, except
+    /// among the copies of a broadcast, which point the same way.
+    fn covered(&self, index: usize, area: Area) -> f64 {
+        let (near, head) = (area.grown(GAP), self.arrowhead(index, area));
+        let others = self.placed.iter().enumerate().filter(|it| it.0 != index);
+        let others = others.filter_map(|(other, placed)| {
+            let its = placed.as_ref()?.0;
+            let heads = match self.messages[other].alike == self.messages[index].alike {
+                true => 0.0,
+                false => head.covers(&its) + self.arrowhead(other, its).covers(&area),
+            };
+            Some(near.covers(&its) + heads)
+        });
         let taken = self.taken.iter().map(|other| near.covers(other));
-        taken.chain(others.map(|other| far.covers(other))).sum()
+        taken.chain(others).sum()
+    }
+
+    /// Returns the area of the arrowhead of a message in this area.
+    fn arrowhead(&self, index: usize, Area { at, w, h }: Area) -> Area {
+        let (dx, dy) = self.directions[index];
+        let (x, y) = arrowhead_base((w, h), (dx, dy));
+        let at = Point {
+            x: at.x + x + dx * ARROWHEAD,
+            y: at.y + y + dy * ARROWHEAD,
+        };
+        Area {
+            at,
+            w: ARROWHEAD,
+            h: ARROWHEAD,
+        }
+    }
+}
+
+/// Returns a link's direction as a unit vector.
+pub(crate) fn direction(Way { start, end }: Way) -> (f64, f64) {
+    let (dx, dy) = (end.x - start.x, end.y - start.y);
+    let long = length(dx, dy).max(1e-9);
+    (dx / long, dy / long)
+}
+
+/// Returns where the arrowhead starts, from the center of a message with these half sizes and this direction.
+pub(crate) fn arrowhead_base((w, h): (f64, f64), (dx, dy): (f64, f64)) -> (f64, f64) {
+    // On a wide label the arrowhead is at the end, unless the path is steep.
+    let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
+    match w > h && dx.abs() > 0.6 {
+        true => (w.copysign(dx) - dx, h * dy),
+        false => (dx * reach, dy * reach),
     }
 }
 

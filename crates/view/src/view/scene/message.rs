@@ -11,9 +11,9 @@ use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::flights::layout::{Flight, HALF_HEIGHT, half};
-use crate::view::geometry::{Shape, Way, length, px};
+use crate::view::geometry::{Shape, Way, px};
 use crate::view::hues::CLASSES;
-use crate::view::pose::SIGN;
+use crate::view::pose::{SIGN, arrowhead_base, direction};
 use crate::view::style::{Outline, Style};
 
 use super::text::spans;
@@ -88,20 +88,14 @@ impl Appearance {
     }
 
     /// Returns the transform for each part's arrowhead, which moves it to where the message's path leaves that part.
-    pub fn headings(&self, Way { start, end }: Way) -> Vec<String> {
-        let long = length(end.x - start.x, end.y - start.y).max(1e-9);
-        let (dx, dy) = ((end.x - start.x) / long, (end.y - start.y) / long);
+    pub fn headings(&self, way: Way) -> Vec<String> {
+        let (dx, dy) = direction(way);
         let label = self
             .label
             .iter()
             .map(|(_, (w, h))| (w * HALF_HEIGHT / h, HALF_HEIGHT));
-        let heading = |(w, h): (f64, f64)| {
-            // On a wide label the arrowhead is at the end, unless the path is steep.
-            let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
-            let (x, y) = match w > h && dx.abs() > 0.6 {
-                true => (w.copysign(dx) - dx, h * dy),
-                false => (dx * reach, dy * reach),
-            };
+        let heading = |half| {
+            let (x, y) = arrowhead_base(half, (dx, dy));
             let [x, y, dx, dy, back] = [x, y, dx, dy, -dy].map(px);
             format!("matrix({dx} {dy} {back} {dx} {x} {y})")
         };

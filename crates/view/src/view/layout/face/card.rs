@@ -376,7 +376,7 @@ impl Writer {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
-        if self.is_long_vote(reach, field) {
+        if self.is_long_vote(area, reach, field) {
             self.stacked_vote(area, field);
         } else if self.has_tall_slots || needs_two_lines {
             self.two_lines(area, field, changed);
@@ -387,9 +387,13 @@ impl Writer {
         }
     }
 
-    /// Returns whether a field is a vote whose value and ballot do not fit beside the field's name.
-    fn is_long_vote(&self, reach: f64, field: &Field) -> bool {
-        let room = 2.0 * reach - label_width(&field.name) - LABEL_GAP;
+    /// Returns whether a field is a vote whose value and ballot do not fit together.
+    fn is_long_vote(&self, area: Area, reach: f64, field: &Field) -> bool {
+        // A tall slot has the name on a line of its own.
+        let room = match self.has_tall_slots {
+            true => 2.0 * area.w + 2.0,
+            false => 2.0 * reach - label_width(&field.name) - LABEL_GAP,
+        };
         let is_long = |text: &Phrase| {
             matches!(text.0[..], [Token::Value(_), _, Token::Ballot(..)])
                 && phrase_width(text, self.font_size) > room

@@ -56,7 +56,7 @@ pub fn server_or_client(node: &Node, name: &str, shape: Shape) -> Face {
     }
     let area = caption_area(&(origin, shape));
     let fitting = |texts: &[Phrase]| {
-        let fits = |says: &&Phrase| phrase_width(says, FONT_SIZE) <= 2.0 * area.w + 8.0;
+        let fits = |says: &&Phrase| phrase_width(says, FONT_SIZE) <= 2.0 * area.w + 14.0;
         texts.iter().find(fits).cloned()
     };
     let field = node.fields.first();

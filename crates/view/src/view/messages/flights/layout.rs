@@ -29,6 +29,8 @@ pub const HALF_HEIGHT: f64 = 13.0;
 /// The largest fraction of the stage's width that a label may take: normally, and on an upright (portrait) stage, as on
 /// a phone.
 const MAX_WIDTH_SHARE: (f64, f64) = (0.24, 0.6);
+/// The width in pixels that a label may take on any stage without cards, which is enough for "Accept slot 12".
+const LEAST_ROOM: f64 = 116.0;
 /// Like `MAX_WIDTH_SHARE`, for a message that the caption cites.
 const CITED_WIDTH_SHARE: f64 = 0.8;
 /// The most characters of a value in such a message.
@@ -298,6 +300,7 @@ fn fitting_label<P: Described>(
         } else {
             MAX_WIDTH_SHARE.0
         };
+    let room = frame.cards().map_or(room.max(LEAST_ROOM), |_| room);
     let fits = |says: &Phrase| 2.0 * half(says, frame).0 <= room;
     let (brief, mut short) = (
         P::label(names, message, true),
