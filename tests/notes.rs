@@ -72,7 +72,11 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
     let chosen = |value: &str| {
         let quorum = cluster.quorums().phase2();
         let mut tallies = cluster.votes_cast().iter();
-        let mut log = (1..=slots_in_use(cluster)).filter_map(|slot| cluster.chosen_in(slot));
+        // A note that names slots must name the one in which the value is chosen.
+        let text = text.to_lowercase();
+        let named = Vec::from_iter((1..=99).filter(|slot| text.contains(&format!("slot {slot}"))));
+        let slots = (1..=slots_in_use(cluster)).filter(|it| named.is_empty() || named.contains(it));
+        let mut log = slots.filter_map(|slot| cluster.chosen_in(slot));
         log.any(|vote| **cluster.text(vote.value) == *value)
             || tallies.any(|tally| {
                 tally.voted_by.len() >= quorum && **cluster.text(tally.vote.value) == *value

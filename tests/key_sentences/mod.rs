@@ -14,7 +14,7 @@ use crate::support::library::run_scenario;
 #[test]
 fn every_transcript_has_its_key_sentences_in_order() {
     let all = [single_decree::KEY_SENTENCES, multi_paxos::KEY_SENTENCES].concat();
-    // A lesson's own file says what its run and its exercise must show.
+    // A new lesson needs no entry, because its own file says what its run and its exercise must show.
     for (id, _) in &BUILT_IN[COURSE.len()..] {
         assert!(
             all.iter().any(|it| it.0 == *id),

@@ -4,6 +4,13 @@
 /// Each scenario's id, and the sentences that its transcript must contain in this order.
 pub const KEY_SENTENCES: &[(&str, &[&str])] = &[
     (
+        "log-slots",
+        &[
+            "180  “set x 1” is chosen for slot 1",
+            "450  “add x 2” is chosen for slot 2",
+        ],
+    ),
+    (
         "live-cluster",
         &[
             "A becomes leader in 1.A",

@@ -3,6 +3,14 @@
 
 /// Each scenario's id, and the sentences that its transcript must contain in this order.
 pub const KEY_SENTENCES: &[(&str, &[&str])] = &[
+    (
+        "highest-vote",
+        &[
+            "350  “Tuesday” is chosen",
+            "The highest vote reported is for “Tuesday” in ballot 1.Q",
+            "“Tuesday” is chosen again",
+        ],
+    ),
     ("hello", &["“Hello” is chosen", "L learns “Hello”"]),
     (
         "chosen-is-not-learned",

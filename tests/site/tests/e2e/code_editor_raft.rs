@@ -10,14 +10,14 @@ fn raft_plays_with_its_log_and_survives_a_bad_status() {
     browser_test(async |page| {
         let page = open(page, "raft&speed=10").await;
         wait_for_text(&page, "[data-linearizable=true]", "linearizable").await;
-        wait_for_text(&page, ".ledger .leads", "#").await;
+        wait_for_text(&page, ".ledger .leads", "#2 add").await;
         page.click_button("Pause").await;
         assert_eq!(text(&page, "[data-role=leader] title").await.len(), 1);
         assert_eq!(page.axe_violations().await, [""; 0]);
         // Make the program's `status()`, which tells the page how to draw a server, return an invalid log.
         edit(&page, Some("log: disk.log"), "log: '<b>7</b>'").await;
         wait_for_text(&page, ".ledger", "log is \"<b>7</b>\"").await;
-        wait_for_text(&page, ".entry.chosen", "#").await;
+        wait_for_text(&page, ".entry.chosen", "#2 add").await;
     });
 }
 
