@@ -31,8 +31,8 @@ pub const PARTS: Parts = <Page as HasParts>::PARTS;
 /// The markup and behavior that differ between the builds. Each build also implements `Reducible` for `Page`, and
 /// defines the hook `use_session`, which connects the page to the URL and the browser's storage.
 pub struct Parts {
-    /// Returns whether creating the page needs the built-in scenarios that are downloaded on demand.
-    pub start_needs_library: fn() -> bool,
+    /// Runs before the first rendering, and returns whether that must wait for the built-in scenarios.
+    pub begin_start: fn() -> bool,
     /// Creates the page that the URL requests.
     pub open: fn(&Wanted) -> Page,
     /// Runs when the user picks, drops or pastes input, before it is read.

@@ -6,6 +6,9 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Event, HtmlElement, InputEvent};
 use yew::Callback;
 
+/// The widest window in which `style.css` has no side column, in pixels.
+pub const ONE_COLUMN: f64 = 860.0;
+
 /// Returns the first element of the document that matches a selector.
 pub fn find<T: JsCast>(selector: &str) -> Option<T> {
     let document = web_sys::window()?.document()?;

@@ -46,7 +46,10 @@ impl Reducible for Page {
 
 impl HasParts for Page {
     const PARTS: Parts = Parts {
-        start_needs_library: waiting::start_needs_library,
+        begin_start: || {
+            session::tab_session::begin_opening();
+            waiting::start_needs_library()
+        },
         open: start::open,
         before_import: import::validator::clear_hidden_flags,
         open_files: import::open::open_files,

@@ -22,12 +22,8 @@ pub fn resume_with(dispatch: &Dispatch) {
     DISPATCH.with(|known| _ = known.get_or_init(|| dispatch.clone()));
 }
 
-/// Begins the start of the page, and returns whether the URL or a saved session may refer to a scenario that is not
-/// loaded.
+/// Returns whether the URL or a saved session may refer to a scenario that is not loaded.
 pub fn start_needs_library() -> bool {
-    if has_tools() {
-        tab_session::begin_opening();
-    }
     let parameters = parameters();
     let is_embed = parameters.iter().any(|(name, _)| name == "embed");
     let needs = |(name, value): &(String, String)| name == "compare" || is_unloaded(value);

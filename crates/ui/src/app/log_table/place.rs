@@ -3,11 +3,9 @@
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::app::browser::dom::window_size;
+use crate::app::browser::dom::{ONE_COLUMN, window_size};
 use crate::app::state::Page;
 
-/// The window width in pixels above which the page has a side column, as in `style.css`.
-const SIDE_COLUMN: f64 = 860.0;
 /// The window width from which an embed or a presentation has room for the table beside a full-size stage.
 const BESIDE: f64 = 1_000.0;
 
@@ -27,7 +25,7 @@ pub enum TablePlace {
 pub fn use_table_place(page: &Page) -> TablePlace {
     let room = || {
         let (width, _) = window_size();
-        (width > SIDE_COLUMN, width >= BESIDE)
+        (width > ONE_COLUMN, width >= BESIDE)
     };
     let state = use_state_eq(room);
     let setter = state.setter();

@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::tabs::TABS;
-use crate::app::browser::dom::{closest, find, reveal, window_size};
+use crate::app::browser::dom::{ONE_COLUMN, closest, find, reveal, window_size};
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::storage::{read, write};
 use crate::app::parts::PARTS;
@@ -17,8 +17,6 @@ use crate::app::widgets::menu::opener;
 
 /// The storage key for which panels are open on the sandbox screen, saved as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";
-/// The widest window in which the style sheet puts the panels below the stage, in pixels.
-const ONE_COLUMN: f64 = 860.0;
 
 /// Returns whether the user left the panel with this name open.
 pub fn was_open(word: &str) -> bool {

@@ -45,7 +45,7 @@ impl HasParts for Page {
     /// The verdict below the code takes the place of the invariants' badge and of the model checker's panel. Programs have
     /// no lessons, traces or experiments, and the page cannot tell which of their variables are ballots.
     const PARTS: Parts = Parts {
-        start_needs_library: || false,
+        begin_start: || false,
         open: navigation::open,
         before_import: || {},
         open_files: navigation::open_files,

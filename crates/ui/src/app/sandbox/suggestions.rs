@@ -12,7 +12,9 @@ pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)
     let offer = |(label, action): (String, Action)| {
         // The button is about to disappear. Focus the next step of building a cluster, or else Play.
         let next = match action {
-            Action::Cluster(ClusterAction::Add(..)) => ".status button, .controls .primary",
+            Action::Cluster(ClusterAction::Add(..)) => {
+                ".value-fields .vacant input, .status button, .controls .primary"
+            }
             _ => ".controls .primary, .bar .primary, .walk .next",
         };
         let does = press(dispatch, action, None);

@@ -34,7 +34,7 @@ use crate::app::use_session;
 /// Starts the page in the element `#playground`.
 pub fn run() {
     enable_tools();
-    start::<App>((PARTS.start_needs_library)());
+    start::<App>((PARTS.begin_start)());
 }
 
 #[component]

@@ -28,7 +28,7 @@ use crate::view::broadcasts::left_behind;
 use super::state::{
     Action, Build, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
 };
-use crate::app::browser::dom::{closest, find, prefers_reduced_motion, window_size};
+use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
@@ -63,11 +63,9 @@ pub struct StageProps {
     pub svg: NodeRef,
 }
 
-/// Cancels the click that follows a tap. The tap has opened a card, whose buttons may now be under the finger.
+/// Cancels the click that follows a tap. The tap opens a card, whose buttons may be under the finger by then.
 fn cancel_click(event: TouchEvent) {
-    if closest(&event, "[data-process], [data-flight]").is_some()
-        && find::<web_sys::Element>(".popover").is_some()
-    {
+    if closest(&event, "[data-process], [data-flight]").is_some() {
         event.prevent_default();
     }
 }
@@ -116,7 +114,7 @@ pub fn Stage(props: &StageProps) -> Html {
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
     // `written` lists the areas that already have text. Each overlay avoids them, and then adds its own areas.
-    let retries = overlays::timers(page, cluster, frame, figures, &scene);
+    let retries = overlays::timers(page, cluster, placement, &scene);
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));

@@ -14,8 +14,7 @@ use crate::simulation::{Cluster, Process};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::face::{Tint, card};
-use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape};
+use crate::view::geometry::Point;
 use crate::view::scene::Scene;
 
 /// Half the width and height of a timer's text.
@@ -73,13 +72,14 @@ pub(super) fn fields(
 pub(super) fn timers(
     page: &Page,
     cluster: &Cluster,
-    frame: Frame,
-    figures: &[(Point, Shape)],
+    placement: Placement,
     scene: &Scene,
 ) -> Vec<(Area, f64)> {
+    let Placement { frame, figures, .. } = placement;
     if !page.is_sandbox() || !frame.has_captions() || frame.has_ring() {
         return Vec::new();
     }
+    let taken = scene.taken(placement);
     let timer = |(id, process): (ProcessId, &Process)| {
         let due = process.retries_at()?;
         let (at, shape) = figures[usize::from(id.0)];
@@ -98,10 +98,8 @@ pub(super) fn timers(
             h,
         });
         let is_free = |area: &Area| {
-            let nodes = figures.iter().map(|&figure| Area::around(figure));
-            let mut taken = nodes.chain(scene.written.iter().copied());
             (h..frame.height - h).contains(&area.at.y)
-                && taken.all(|other| area.covers(&other) == 0.0)
+                && taken.iter().all(|other| area.covers(other) == 0.0)
         };
         let free = places.into_iter().filter(is_free);
         Some((

@@ -4,11 +4,10 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
-use crate::app::state::library::{NOT_LOADED, download};
+use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::history::Run;
 use crate::scenario::text::EXAMPLE;
 use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in, has_library};
-use yew::platform::spawn_local;
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
@@ -81,9 +80,7 @@ fn use_download() -> Option<&'static str> {
     let setter = problem.setter();
     use_effect_with((), move |()| {
         if !has_library() {
-            spawn_local(
-                async move { setter.set(download().await.is_none().then_some(NOT_LOADED)) },
-            );
+            after_download(move |has_succeeded| setter.set((!has_succeeded).then_some(NOT_LOADED)));
         }
     });
     *problem
