@@ -46,9 +46,10 @@ fn transitive_imports<'a>(
 
 /// The folders of the user interface, from the lowest layer up. Each may import only from itself and the folders before
 /// it.
-const PAGE_LAYERS: [&str; 21] = [
+const PAGE_LAYERS: [&str; 22] = [
     "state",
     "browser",
+    "rich_text",
     "look",
     "widgets",
     "playback",

@@ -7,6 +7,8 @@ mod amnesia;
 mod ballot;
 mod decimal;
 mod durable;
+#[doc(hidden)]
+pub mod i18n;
 mod named_enum;
 mod phrase;
 mod process_set;
@@ -15,7 +17,7 @@ mod roles;
 mod text;
 
 #[doc(hidden)]
-pub use crate::{named_enum, phrase};
+pub use crate::{mark, named_enum, phrase, t, tp};
 pub use amnesia::Amnesia;
 pub use ballot::{Ballot, ProcessId, Round, Value, Vote};
 pub use durable::Durable;

@@ -1,4 +1,4 @@
-//! Structured English sentences that describe the events of a run.
+//! Structured sentences that describe the events of a run.
 //!
 //! A sentence is a [`Phrase`], a list of tokens, so that the web page can color a ballot while a terminal prints plain
 //! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
@@ -7,7 +7,8 @@ use std::borrow::Cow;
 use std::fmt;
 use std::sync::Arc;
 
-use super::{Ballot, ProcessId, ProcessSet, Value, Vote, shorten};
+use super::i18n::list_of_phrases;
+use super::{Ballot, ProcessId, ProcessSet, Value, Vote, shorten, tp};
 
 /// Builds a [`Phrase`] from string literals, `String`s and [`Token`]s, such as those that a [`Vocabulary`] returns.
 #[doc(hidden)]
@@ -37,12 +38,16 @@ pub struct Phrase(pub Vec<Token>);
 
 impl fmt::Display for Phrase {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|part| match part {
-            Token::Words(text) => f.write_str(text),
-            Token::Process(name) => f.write_str(name),
-            Token::Ballot(_, text) | Token::Value(text) | Token::Message(_, text) => {
-                f.write_str(text)
-            }
+        self.0.iter().try_for_each(|part| part.fmt(f))
+    }
+}
+
+impl fmt::Display for Token {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Token::Words(text) => text,
+            Token::Process(name) => name,
+            Token::Ballot(_, text) | Token::Value(text) | Token::Message(_, text) => text,
         })
     }
 }
@@ -111,22 +116,15 @@ pub trait Vocabulary {
         let value = self.value(vote.value);
         match vote.ballot.is_none() {
             true => phrase![value],
-            false => phrase![value, " in ballot ", self.ballot(vote.ballot)],
+            false => tp!(
+                "{value} in ballot {ballot}",
+                ballot = self.ballot(vote.ballot)
+            ),
         }
     }
 
     /// Formats a set of processes as a list, such as "A, B and C".
     fn list(&self, set: &ProcessSet) -> Phrase {
-        let mut phrase = Phrase::default();
-        let last = set.len().saturating_sub(1);
-        for (index, id) in (0..).zip(set.iter()) {
-            match index {
-                0 => {}
-                _ if index == last => phrase.0.push(" and ".into()),
-                _ => phrase.0.push(", ".into()),
-            }
-            phrase.0.push(self.process(id));
-        }
-        phrase
+        list_of_phrases(set.iter().map(|id| phrase![self.process(id)]).collect())
     }
 }

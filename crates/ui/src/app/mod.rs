@@ -41,6 +41,7 @@ mod panels;
 mod parts;
 mod playback;
 mod present;
+mod rich_text;
 mod sandbox;
 mod session;
 mod shell;
