@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
+use crate::base::i18n::translate_in;
 use crate::simulation::{
     Command, ProcessSpec, Setup, SetupError, as_read, is_name, shorten, shorten_value,
 };
@@ -69,10 +70,26 @@ impl Scenario {
         if self.setup.extensions.is_scripted {
             return text.into();
         }
-        filled(text, &self.setup, |reference| match reference {
-            Reference::Name(id) => Some(shorten(&self.setup.spec(id).name, limits::NAME)),
-            Reference::Value(id) => self.proposes(id).map(|value| shorten_value(value)),
-        })
+        filled(
+            translate_in(&self.id, text),
+            &self.setup,
+            |reference| match reference {
+                Reference::Name(id) => Some(shorten(&self.setup.spec(id).name, limits::NAME)),
+                Reference::Value(id) => self.proposes(id).map(|value| shorten_value(value)),
+            },
+        )
+    }
+
+    /// Returns the title, in the reader's language if the scenario is built in.
+    #[doc(hidden)]
+    pub fn shown_title(&self) -> &str {
+        translate_in(&self.id, &self.title)
+    }
+
+    /// Returns the summary, in the reader's language if the scenario is built in.
+    #[doc(hidden)]
+    pub fn shown_summary(&self) -> &str {
+        translate_in(&self.id, &self.summary)
     }
 
     /// Returns the first value that the script has this process propose.
