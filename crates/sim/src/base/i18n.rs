@@ -133,6 +133,7 @@ as_words!(
     str,
     String,
     Arc<str>,
+    u8,
     u16,
     u32,
     u64,

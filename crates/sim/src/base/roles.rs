@@ -1,5 +1,7 @@
 //! The roles that a process can have: proposer, acceptor and learner in any combination, or client.
 
+use super::mark;
+
 /// The set of roles of one process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Roles {
@@ -64,10 +66,10 @@ impl Roles {
     /// Returns the names of the roles, in the order proposer, acceptor, learner, client.
     pub fn names(self) -> impl Iterator<Item = &'static str> {
         [
-            (self.proposer, "proposer"),
-            (self.acceptor, "acceptor"),
-            (self.learner, "learner"),
-            (self.client, "client"),
+            (self.proposer, mark!("proposer")),
+            (self.acceptor, mark!("acceptor")),
+            (self.learner, mark!("learner")),
+            (self.client, mark!("client")),
         ]
         .into_iter()
         .filter_map(|(has, name)| has.then_some(name))

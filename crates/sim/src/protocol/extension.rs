@@ -10,7 +10,8 @@
 //!
 //! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
-use crate::base::{ProcessSet, Round, Value, named_enum};
+use crate::base::i18n::translate;
+use crate::base::{ProcessSet, Round, Value, mark, named_enum};
 
 use super::{Change, Labels, Rounds};
 
@@ -68,72 +69,72 @@ named_enum! {
         /// A change applies to every slot, instead of only to those after the window.
         TakesEffectAtOnce = Row {
             name: "takes-effect-at-once",
-            label: "Changes take effect at once",
+            label: mark!("Changes take effect at once"),
             line: "M1",
-            meaning: "A leader uses the new configuration for every slot as soon as it hears of the change.",
+            meaning: mark!("A leader uses the new configuration for every slot as soon as it hears of the change."),
         },
         /// A leader does not wait for the slots that determine a configuration.
         WindowIgnored = Row {
             name: "window-ignored",
-            label: "Leaders ignore the window",
+            label: mark!("Leaders ignore the window"),
             line: "M2",
-            meaning: "A leader may go on with the old configuration beyond the window.",
+            meaning: mark!("A leader may go on with the old configuration beyond the window."),
         },
         /// An off-by-one error at the boundary between two configurations.
         OldConfigForOneMoreSlot = Row {
             name: "old-config-for-one-more-slot",
-            label: "Leaders switch one slot late",
+            label: mark!("Leaders switch one slot late"),
             line: "M1",
-            meaning: "A leader may still use the old configuration for the first slot after the window.",
+            meaning: mark!("A leader may still use the old configuration for the first slot after the window."),
         },
         /// Only phase 2 uses the new configuration.
         Phase1InOldConfig = Row {
             name: "phase-1-in-old-config",
-            label: "Leaders run phase 1 in the old configuration",
+            label: mark!("Leaders run phase 1 in the old configuration"),
             line: "M3",
-            meaning: "A leader relies on the old configuration's promises for the new configuration's slots.",
+            meaning: mark!("A leader relies on the old configuration's promises for the new configuration's slots."),
         },
         /// A leader answers reads locally even without a lease.
         ReadsWithoutLease = Row {
             name: "reads-without-lease",
-            label: "Leaders read without a lease",
+            label: mark!("Leaders read without a lease"),
             line: "R4",
-            meaning: "The leader answers reads from its own state without holding a lease.",
+            meaning: mark!("The leader answers reads from its own state without holding a lease."),
         },
         /// A new leader answers reads although its state may lack acknowledged writes.
         ReadsBeforeRecovery = Row {
             name: "reads-before-recovery",
-            label: "New leaders read before they have caught up",
+            label: mark!("New leaders read before they have caught up"),
             line: "R4",
-            meaning: "A new leader answers reads before it has executed every slot that its promises reported.",
+            meaning: mark!("A new leader answers reads before it has executed every slot that its promises reported."),
         },
         /// The holder leaves no margin for clock error.
         NoGuard = Row {
             name: "no-guard",
-            label: "Leaders trust their clock",
+            label: mark!("Leaders trust their clock"),
             line: "R3",
-            meaning: "The holder does not subtract the largest clock error from its lease.",
+            meaning: mark!("The holder does not subtract the largest clock error from its lease."),
         },
         /// A grant does not stop its acceptor from serving another leader.
         PromiseIgnoresLease = Row {
             name: "promise-ignores-lease",
-            label: "Acceptors ignore their grant",
+            label: mark!("Acceptors ignore their grant"),
             line: "R2",
-            meaning: "An acceptor promises and votes for another leader while its grant is running.",
+            meaning: mark!("An acceptor promises and votes for another leader while its grant is running."),
         },
         /// A grant does not survive a crash.
         RestartForgetsGrant = Row {
             name: "restart-forgets-grant",
-            label: "Acceptors forget their grant in a crash",
+            label: mark!("Acceptors forget their grant in a crash"),
             line: "R1",
-            meaning: "An acceptor that restarts forgets its grant.",
+            meaning: mark!("An acceptor that restarts forgets its grant."),
         },
         /// The holder ignores the time that its request and the grants spent in the network.
         CountsFromTheAnswer = Row {
             name: "counts-from-the-answer",
-            label: "Leaders count the lease from the answer",
+            label: mark!("Leaders count the lease from the answer"),
             line: "R3",
-            meaning: "The holder counts its lease from when the grants arrive, not from when it asked.",
+            meaning: mark!("The holder counts its lease from when the grants arrive, not from when it asked."),
         },
     }
 }
@@ -141,7 +142,7 @@ named_enum! {
 impl ExtensionRule {
     /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
-        self.row().label
+        translate(self.row().label)
     }
 
     /// Returns the label, such as `R3`, of the line that this rule changes in the playground's pseudocode.
@@ -151,7 +152,7 @@ impl ExtensionRule {
 
     /// Returns an explanation in one sentence.
     pub fn meaning(self) -> &'static str {
-        self.row().meaning
+        translate(self.row().meaning)
     }
 
     /// Returns whether it is a rule of leases rather than of membership changes.

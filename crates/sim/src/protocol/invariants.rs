@@ -8,7 +8,8 @@
 //!
 //! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
-use crate::base::named_enum;
+use crate::base::i18n::translate;
+use crate::base::{mark, named_enum};
 
 /// The texts that describe an invariant.
 struct Row {
@@ -24,46 +25,46 @@ named_enum! {
     pub enum Invariant: Row {
         /// At most one value is chosen. This is the main guarantee of Paxos.
         Agreement = Row {
-            name: "agreement",
-            meaning: "At most one value is ever chosen.",
-            violation: "Two different values are chosen.",
+            name: mark!("agreement"),
+            meaning: mark!("At most one value is ever chosen."),
+            violation: mark!("Two different values are chosen."),
             source: "PMS §2.1; Consensus, Inv: Cardinality(chosen) ≤ 1",
         },
         /// Only a proposed value is sent, chosen or learned.
         Validity = Row {
-            name: "validity",
-            meaning: "Only a proposed value is sent, chosen or learned.",
-            violation: "A value appears that no process proposed.",
+            name: mark!("validity"),
+            meaning: mark!("Only a proposed value is sent, chosen or learned."),
+            violation: mark!("A value appears that no process proposed."),
             source: "PMS §2.1",
         },
         /// All votes in a ballot are for the same value.
         /// [`Mutation::SharedBallots`](super::single::Mutation::SharedBallots) violates this first.
         OneValuePerBallot = Row {
-            name: "one-value-per-ballot",
-            meaning: "All votes in a ballot are for the same value.",
-            violation: "One ballot has votes for two different values.",
+            name: mark!("one-value-per-ballot"),
+            meaning: mark!("All votes in a ballot are for the same value."),
+            violation: mark!("One ballot has votes for two different values."),
             source: "Voting, OneValuePerBallot",
         },
         /// An acceptor's promise never decreases, even across a crash and restart.
         PromiseNeverFalls = Row {
-            name: "promise-never-falls",
-            meaning: "An acceptor's promise never decreases, even in a crash.",
-            violation: "An acceptor's promise has decreased.",
+            name: mark!("promise-never-falls"),
+            meaning: mark!("An acceptor's promise never decreases, even in a crash."),
+            violation: mark!("An acceptor's promise has decreased."),
             source: "PMS §2.2 and §2.5; Voting, maxBal only increases",
         },
         /// An acceptor's promise is at least the ballot of its vote.
         /// [`Mutation::AcceptKeepsPromise`](super::single::Mutation::AcceptKeepsPromise) violates this first.
         PromiseAtLeastVote = Row {
-            name: "promise-at-least-vote",
-            meaning: "No acceptor's vote is in a ballot above its promise.",
-            violation: "An acceptor has voted in a ballot above its promise.",
+            name: mark!("promise-at-least-vote"),
+            meaning: mark!("No acceptor's vote is in a ballot above its promise."),
+            violation: mark!("An acceptor has voted in a ballot above its promise."),
             source: "Paxos, Inv: maxBal[a] ≥ maxVBal[a]",
         },
         /// A promise reports the acceptor's latest vote below the promised ballot, and that vote was really cast.
         ReportedVotesWereCast = Row {
-            name: "reported-votes-were-cast",
-            meaning: "A promise reports a real vote, and omits no later vote below the promised ballot.",
-            violation: "A promise misreports its acceptor's last vote.",
+            name: mark!("reported-votes-were-cast"),
+            meaning: mark!("A promise reports a real vote, and omits no later vote below the promised ballot."),
+            violation: mark!("A promise misreports its acceptor's last vote."),
             source: "PMS §2.2, phase 1(b); Paxos, Inv of 1b messages",
         },
         /// No `Accept` contradicts a value that a lower ballot has chosen or can still choose.
@@ -89,53 +90,53 @@ named_enum! {
         /// The second condition follows from the first as long as acceptors keep their promises and all values are
         /// known from the start. An `Accept` is checked once, when it is sent.
         AcceptIsSafe = Row {
-            name: "accept-is-safe",
-            meaning: "When an Accept is sent, no lower ballot has chosen or can still choose a different value.",
-            violation: "An Accept was sent although a lower ballot has chosen or can still choose a different value.",
+            name: mark!("accept-is-safe"),
+            meaning: mark!("When an Accept is sent, no lower ballot has chosen or can still choose a different value."),
+            violation: mark!("An Accept was sent although a lower ballot has chosen or can still choose a different value."),
             source: "PMS §2.2, P2c; Voting, SafeAt; Paxos, Inv of 2a messages",
         },
         /// A process learns only a value that is chosen.
         LearnedImpliesChosen = Row {
-            name: "learned-implies-chosen",
-            meaning: "Only a chosen value is learned.",
-            violation: "A process has learned a value that is not chosen.",
+            name: mark!("learned-implies-chosen"),
+            meaning: mark!("Only a chosen value is learned."),
+            violation: mark!("A process has learned a value that is not chosen."),
             source: "PMS §2.1",
         },
         /// Multi-Paxos: a replica may lag behind the others, but never executes a different sequence.
         PrefixConsistency = Row {
-            name: "prefix-consistency",
-            meaning: "Of any two replicas, one's executed commands are a prefix of the other's.",
-            violation: "Two replicas have executed different sequences of commands.",
+            name: mark!("prefix-consistency"),
+            meaning: mark!("Of any two replicas, one's executed commands are a prefix of the other's."),
+            violation: mark!("Two replicas have executed different sequences of commands."),
             source: "PMS §3",
         },
         /// Multi-Paxos: a replica executes each command at most once, however often a client retries it.
         ExactlyOnce = Row {
-            name: "exactly-once",
-            meaning: "No replica executes a command twice.",
-            violation: "A replica has executed a command twice.",
+            name: mark!("exactly-once"),
+            meaning: mark!("No replica executes a command twice."),
+            violation: mark!("A replica has executed a command twice."),
             source: "PMS §3",
         },
         /// Multi-Paxos: a client gets a reply only for a command that is chosen.
         AckedIsChosen = Row {
-            name: "acked-is-chosen",
-            meaning: "A client gets a reply only for a chosen command.",
-            violation: "A client got a reply for a command that is not chosen.",
+            name: mark!("acked-is-chosen"),
+            meaning: mark!("A client gets a reply only for a chosen command."),
+            violation: mark!("A client got a reply for a command that is not chosen."),
             source: "PMS §3",
         },
         /// Multi-Paxos: the log respects real-time order. Together with exactly-once execution and prefix consistency,
         /// this makes the log's commands linearizable.
         RealTimeOrder = Row {
-            name: "real-time-order",
-            meaning: "A command issued after the reply to another comes later in the log.",
-            violation: "A command stands in the log before one that was answered before it was issued.",
+            name: mark!("real-time-order"),
+            meaning: mark!("A command issued after the reply to another comes later in the log."),
+            violation: mark!("A command stands in the log before one that was answered before it was issued."),
             source: "PMS §3: no-ops let commands keep their order",
         },
         /// Multi-Paxos with leases: a read that the leader answers from its own state is never stale. A read that goes
         /// through the replicated log is covered by [`Invariant::RealTimeOrder`].
         FreshReads = Row {
-            name: "fresh-reads",
-            meaning: "A read sees every write that was acknowledged before it.",
-            violation: "A read missed a write that was already acknowledged.",
+            name: mark!("fresh-reads"),
+            meaning: mark!("A read sees every write that was acknowledged before it."),
+            violation: mark!("A read missed a write that was already acknowledged."),
             source: "Paxos Made Live, §5.2",
         },
     }
@@ -144,12 +145,12 @@ named_enum! {
 impl Invariant {
     /// Returns the invariant as one sentence.
     pub fn meaning(self) -> &'static str {
-        self.row().meaning
+        translate(self.row().meaning)
     }
 
     /// Returns a sentence that describes a violation.
     pub fn violation(self) -> &'static str {
-        self.row().violation
+        translate(self.row().violation)
     }
 
     /// Returns where the literature states the invariant: a section of a paper, or one of Lamport's TLA+ modules.

@@ -8,7 +8,8 @@
 //!
 //! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
-use crate::base::{Amnesia, named_enum};
+use crate::base::i18n::translate;
+use crate::base::{Amnesia, mark, named_enum};
 
 use super::{Invariant, InvariantSet};
 
@@ -30,65 +31,65 @@ named_enum! {
         /// Breaks the rule that no two proposers use the same ballot.
         SharedBallots = Row {
             name: "shared-ballots",
-            label: "Proposers share ballot numbers",
-            meaning: "Proposers share ballot numbers, so two of them can propose different values in one ballot and both get a quorum.",
+            label: mark!("Proposers share ballot numbers"),
+            meaning: mark!("Proposers share ballot numbers, so two of them can propose different values in one ballot and both get a quorum."),
             line: "P2",
             source: "PMS §2.5; Phase2a(b, v): no 2a message of ballot b was sent",
         },
         /// Breaks the rule that an acceptor does not vote below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
-            label: "Acceptors ignore their promises",
-            meaning: "An acceptor votes in any ballot, even below its promise, so a late Accept can choose a value after the acceptor reported no vote to a higher ballot.",
+            label: mark!("Acceptors ignore their promises"),
+            meaning: mark!("An acceptor votes in any ballot, even below its promise, so a late Accept can choose a value after the acceptor reported no vote to a higher ballot."),
             line: "A5",
             source: "PMS §2.2, P1a; Phase2b(a): m.bal ≥ maxBal[a]",
         },
         /// Breaks the rule that a vote raises the promise to its ballot.
         AcceptKeepsPromise = Row {
             name: "accept-keeps-promise",
-            label: "Acceptors vote without raising their promise",
-            meaning: "A vote does not raise the promise, so an acceptor can later vote in a lower ballot and overwrite its higher vote. A counterexample needs three ballots.",
+            label: mark!("Acceptors vote without raising their promise"),
+            meaning: mark!("A vote does not raise the promise, so an acceptor can later vote in a lower ballot and overwrite its higher vote. A counterexample needs three ballots."),
             line: "A6",
             source: "Phase2b(a): maxBal'[a] = m.bal",
         },
         /// Breaks the rule that a proposer adopts a reported vote.
         OwnValueAlways = Row {
             name: "own-value-always",
-            label: "Proposers insist on their own value",
-            meaning: "A proposer ignores reported votes and sends its own value, so it can replace a value that is already chosen.",
+            label: mark!("Proposers insist on their own value"),
+            meaning: mark!("A proposer ignores reported votes and sends its own value, so it can replace a value that is already chosen."),
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the lowest.
         LowestVote = Row {
             name: "lowest-vote",
-            label: "Proposers adopt the lowest reported vote",
-            meaning: "A proposer adopts the vote with the lowest ballot, which a higher ballot may have overruled. A counterexample needs three ballots.",
+            label: mark!("Proposers adopt the lowest reported vote"),
+            meaning: mark!("A proposer adopts the vote with the lowest ballot, which a higher ballot may have overruled. A counterexample needs three ballots."),
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the one that arrives last.
         AnyVote = Row {
             name: "any-vote",
-            label: "Proposers adopt the last reported vote",
-            meaning: "A proposer adopts whichever vote arrives last, which a higher ballot may have overruled. A counterexample needs three ballots.",
+            label: mark!("Proposers adopt the last reported vote"),
+            meaning: mark!("A proposer adopts whichever vote arrives last, which a higher ballot may have overruled. A counterexample needs three ballots."),
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks the rule that a promise reports the acceptor's vote.
         PromiseHidesVote = Row {
             name: "promise-hides-vote",
-            label: "Acceptors hide their votes",
-            meaning: "A promise does not report the acceptor's vote, so the proposer sends its \
-                      own value although another may be chosen.",
+            label: mark!("Acceptors hide their votes"),
+            meaning: mark!("A promise does not report the acceptor's vote, so the proposer sends its \
+                      own value although another may be chosen."),
             line: "A3",
             source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a], mval = maxVal[a]",
         },
         /// Breaks the rule that the promise and the vote survive a crash.
         Amnesia = Row {
             name: "amnesia",
-            label: "Acceptors forget everything in a crash",
-            meaning: "A crash erases an acceptor's promise and vote, so it can break its promise or fail to report a chosen value.",
+            label: mark!("Acceptors forget everything in a crash"),
+            meaning: mark!("A crash erases an acceptor's promise and vote, so it can break its promise or fail to report a chosen value."),
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -96,8 +97,8 @@ named_enum! {
         /// Breaks the rule that the promise survives a crash.
         AmnesiaPromise = Row {
             name: "amnesia-promise",
-            label: "Acceptors forget their promise in a crash",
-            meaning: "A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject.",
+            label: mark!("Acceptors forget their promise in a crash"),
+            meaning: mark!("A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject."),
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -105,8 +106,8 @@ named_enum! {
         /// Breaks the rule that the vote survives a crash.
         AmnesiaVote = Row {
             name: "amnesia-vote",
-            label: "Acceptors forget their vote in a crash",
-            meaning: "A crash erases an acceptor's vote, so its next promise omits a value that may be chosen.",
+            label: mark!("Acceptors forget their vote in a crash"),
+            meaning: mark!("A crash erases an acceptor's vote, so its next promise omits a value that may be chosen."),
             line: "A1",
             source: "PMS §2.5, stable storage; no action lowers maxBal or forgets maxVBal and \
                      maxVal",
@@ -114,65 +115,65 @@ named_enum! {
         /// Breaks the rule that a learner counts the votes of each ballot separately.
         LearnerAddsBallots = Row {
             name: "learner-adds-ballots",
-            label: "Learners add up votes from different ballots",
-            meaning: "A learner adds up the votes for a value over all ballots, so it can learn a \
-                      value that no single ballot chose.",
+            label: mark!("Learners add up votes from different ballots"),
+            meaning: mark!("A learner adds up the votes for a value over all ballots, so it can learn a \
+                      value that no single ballot chose."),
             line: "L1",
             source: "PMS §2.2, a single proposal; ChosenAt(b, v) of Voting",
         },
         /// Breaks the rule that only promises for the current ballot count.
         StalePromise = Row {
             name: "stale-promise",
-            label: "Proposers count promises for older ballots",
-            meaning: "A proposer counts a promise for one of its older ballots toward the current one, so it misses votes cast in between.",
+            label: mark!("Proposers count promises for older ballots"),
+            meaning: mark!("A proposer counts a promise for one of its older ballots toward the current one, so it misses votes cast in between."),
             line: "P4",
             source: "PMS §2.2, phase 2(a); Phase2a(b, v): promises for ballot b. Found in MyPaxos (issue 18), and in MIT 6.824 notes until 2015",
         },
         /// Breaks the rule that a proposer's highest round survives a crash.
         ForgetfulProposer = Row {
             name: "forgetful-proposer",
-            label: "Proposers forget their ballots in a crash",
-            meaning: "A crash erases a proposer's highest ballot, so it can reuse a ballot and propose two values in it.",
+            label: mark!("Proposers forget their ballots in a crash"),
+            meaning: mark!("A crash erases a proposer's highest ballot, so it can reuse a ballot and propose two values in it."),
             line: "P2",
             source: "PMS §2.5, the highest number in stable storage; Phase2a(b, v): no 2a message of ballot b was sent. Suspected in phxpaxos (issue 145)",
         },
         /// Breaks the rule that a quorum consists of distinct acceptors.
         CountsMessages = Row {
             name: "counts-messages",
-            label: "Proposers count messages, not acceptors",
-            meaning: "A proposer counts Promise messages instead of distinct acceptors, so one duplicated promise can pass for a quorum.",
+            label: mark!("Proposers count messages, not acceptors"),
+            meaning: mark!("A proposer counts Promise messages instead of distinct acceptors, so one duplicated promise can pass for a quorum."),
             line: "P4",
             source: "PMS §2.2, a majority of acceptors; Phase2a(b, v): a promise from each member of Q. Like the vote counting in booth (pull request 47) and hotstuff (issue 244)",
         },
         /// Breaks the rule that a vote is reported with the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
-            label: "Acceptors report votes with the promised ballot",
-            meaning: "A promise reports the latest vote as if it were cast in the last promised ballot, so an old vote can outrank a newer one. A counterexample needs three ballots.",
+            label: mark!("Acceptors report votes with the promised ballot"),
+            meaning: mark!("A promise reports the latest vote as if it were cast in the last promised ballot, so an old vote can outrank a newer one. A counterexample needs three ballots."),
             line: "A3",
             source: "PMS §2.2, phase 1(b); Phase1b(a): mbal = maxVBal[a]. Found in the published EPaxos (Sutra, arXiv 1906.10917)",
         },
         /// Breaks the rule that a proposer adopts the highest reported vote, by adopting the most frequent value.
         MostVotes = Row {
             name: "most-votes",
-            label: "Proposers adopt the most reported value",
-            meaning: "A proposer adopts the value that most promises report, which a higher ballot may have overruled. A counterexample needs three ballots.",
+            label: mark!("Proposers adopt the most reported value"),
+            meaning: mark!("A proposer adopts the value that most promises report, which a higher ballot may have overruled. A counterexample needs three ballots."),
             line: "P5",
             source: "PMS §2.2, P2c; Phase2a(b, v): the value of the highest mbal reported",
         },
         /// Breaks the rule that a learner needs a quorum of votes.
         OneVoteLearns = Row {
             name: "one-vote-learns",
-            label: "Learners believe the first vote",
-            meaning: "A learner treats the first vote it receives as a decision, so it can learn a value that is never chosen.",
+            label: mark!("Learners believe the first vote"),
+            meaning: mark!("A learner treats the first vote it receives as a decision, so it can learn a value that is never chosen."),
             line: "L2",
             source: "PMS §2.3; ChosenAt(b, v) of Voting: a quorum has voted",
         },
         /// Breaks the rule that an acceptor may vote again in a higher ballot.
         FirstVoteOnly = Row {
             name: "first-vote-only",
-            label: "Acceptors vote only once",
-            meaning: "An acceptor never changes its vote. Two values are never chosen, but a split vote can block progress forever.",
+            label: mark!("Acceptors vote only once"),
+            meaning: mark!("An acceptor never changes its vote. Two values are never chosen, but a split vote can block progress forever."),
             line: "A5",
             source: "PMS §2.2, an acceptor must be allowed to accept more than one proposal; \
                      Phase2b(a)",
@@ -180,40 +181,40 @@ named_enum! {
         /// Safe variant: an acceptor votes only in the ballot that it has promised.
         StrictAccept = Row {
             name: "strict-accept",
-            label: "Acceptors vote only in the promised ballot",
-            meaning: "An acceptor votes only in the ballot it last promised. Staying silent is always safe, so this only costs more promises.",
+            label: mark!("Acceptors vote only in the promised ballot"),
+            meaning: mark!("An acceptor votes only in the ballot it last promised. Staying silent is always safe, so this only costs more promises."),
             line: "A5",
             source: "Lamport, The Part-Time Parliament (1998); Phase2b(a) with m.bal = maxBal[a]",
         },
         /// Safe variant: a vote does not raise the promise, but never replaces a higher vote.
         KeepsHighestVote = Row {
             name: "keeps-highest-vote",
-            label: "Acceptors keep their highest vote instead of raising the promise",
-            meaning: "A vote does not raise the promise, but a lower vote never overwrites a higher one, so promises still report the vote that matters.",
+            label: mark!("Acceptors keep their highest vote instead of raising the promise"),
+            meaning: mark!("A vote does not raise the promise, but a lower vote never overwrites a higher one, so promises still report the vote that matters."),
             line: "A6",
             source: "CASSANDRA-17162; Phase2b(a) with maxBal unchanged, and maxVBal never lowered",
         },
         /// Safe variant: a lost promise can be requested again.
         AnswersEqualPrepare = Row {
             name: "answers-equal-prepare",
-            label: "Acceptors answer the same Prepare again",
-            meaning: "An acceptor answers a repeated Prepare with its promise and its current vote, so a lost promise needs no new ballot.",
+            label: mark!("Acceptors answer the same Prepare again"),
+            meaning: mark!("An acceptor answers a repeated Prepare with its promise and its current vote, so a lost promise needs no new ballot."),
             line: "A2",
             source: "phxpaxos (issue 34); Phase1b(a) with m.bal ≥ maxBal[a]",
         },
         /// Safe variant: an acceptor also reports its vote to a lower ballot.
         AnswersAnyPrepare = Row {
             name: "answers-any-prepare",
-            label: "Acceptors answer lower Prepares too",
-            meaning: "An acceptor answers a Prepare below its promise by reporting its vote, and keeps the higher promise.",
+            label: mark!("Acceptors answer lower Prepares too"),
+            meaning: mark!("An acceptor answers a Prepare below its promise by reporting its vote, and keeps the higher promise."),
             line: "A2",
             source: "Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
         },
         /// Safe variant: an acceptor refuses to vote for a second value in the same ballot.
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
-            label: "Acceptors vote for one value per ballot",
-            meaning: "An acceptor never votes for two values in one ballot. With unique ballots this changes nothing. With shared ballots, one ballot cannot choose two values, but two ballots still can.",
+            label: mark!("Acceptors vote for one value per ballot"),
+            meaning: mark!("An acceptor never votes for two values in one ballot. With unique ballots this changes nothing. With shared ballots, one ballot cannot choose two values, but two ballots still can."),
             line: "A7",
             source: "Voting, VoteFor(a, b, v): a has not voted in ballot b; Phase2b(a)",
         },
@@ -256,12 +257,12 @@ impl Mutation {
 
     /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
-        self.row().label
+        translate(self.row().label)
     }
 
     /// Returns an explanation in a sentence or two.
     pub fn meaning(self) -> &'static str {
-        self.row().meaning
+        translate(self.row().meaning)
     }
 
     /// Returns the label of the line that this mutation changes in the playground's pseudocode: the role's initial and

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::base::t;
+
 use super::nodes::Nodes;
 
 /// The reason why a cluster currently cannot choose a value.
@@ -54,19 +56,21 @@ impl Obstacle {
 
 impl fmt::Display for Obstacle {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match *self {
-            Obstacle::NoAcceptor => write!(f, "there is no acceptor to vote"),
-            Obstacle::NoProposer => write!(f, "there is no proposer"),
-            Obstacle::NoProposerUp => write!(f, "every proposer is down"),
-            Obstacle::TooFewAcceptors { up, need, of } => write!(
-                f,
-                "{up} of {of} acceptors {} up, but a quorum needs {need}",
-                if up == 1 { "is" } else { "are" }
+        f.write_str(&match *self {
+            Obstacle::NoAcceptor => t!("there is no acceptor to vote").into(),
+            Obstacle::NoProposer => t!("there is no proposer").into(),
+            Obstacle::NoProposerUp => t!("every proposer is down").into(),
+            Obstacle::TooFewAcceptors {
+                up: count,
+                need,
+                of: all,
+            } => t!(
+                "{count} of {all} acceptors is up, but a quorum needs {need}"
+                    | "{count} of {all} acceptors are up, but a quorum needs {need}"
             ),
-            Obstacle::SplitVote { most, need } => write!(
-                f,
+            Obstacle::SplitVote { most, need } => t!(
                 "the vote is split: no value can get more than {most} of the {need} votes needed"
             ),
-        }
+        })
     }
 }

@@ -1,6 +1,6 @@
 //! The network's settings (delay, loss and duplication), and the type that names a network link.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 
 use super::envelope::Millis;
 use super::setup_error::SetupError;
@@ -107,7 +107,7 @@ impl Network {
     /// Formats a time of a run: "120 ms", or "action 3" under manual delivery.
     pub fn moment(&self, at: Millis) -> String {
         match self.hand {
-            true => format!("action {at}"),
+            true => t!("action {number}", number = at),
             false => format!("{at} ms"),
         }
     }

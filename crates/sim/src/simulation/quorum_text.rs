@@ -2,12 +2,16 @@
 //!
 //! `A,B|C,D` means either of two sets. `2 of A,B,C + 2 of D,E,F` means any two acceptors from each group.
 
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::{ProcessId, ProcessSet, t};
 
 use super::custom_quorums::SET_LIMIT;
 
 /// Looks up an acceptor by name.
 type Find<'a> = &'a dyn Fn(&str) -> Option<ProcessId>;
+
+fn quoted(text: &str) -> String {
+    format!("{text:?}")
+}
 
 /// Parses the quorums of one phase, such as `A,B|C,D` or `2 of A,B,C + 2 of D,E,F`. `find` looks up an acceptor by
 /// name.
@@ -34,7 +38,11 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
         }
         sets.extend(some);
         if sets.len() > SET_LIMIT {
-            return Err(format!("{text:?} gives more than {SET_LIMIT} sets"));
+            return Err(t!(
+                "{text} gives more than {limit} sets",
+                text = quoted(text),
+                limit = SET_LIMIT
+            ));
         }
     }
     Ok(sets)
@@ -52,19 +60,23 @@ fn parse_group(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     for name in names.split(',').map(str::trim) {
         let Some(id) = find(name) else {
             return Err(match name.is_empty() {
-                true => format!("{part:?} has an empty name"),
-                false => format!("{name:?} is not an acceptor"),
+                true => t!("{text} has an empty name", text = quoted(part)),
+                false => t!("{name} is not an acceptor", name = quoted(name)),
             });
         };
         if members.contains(&id) {
-            return Err(format!("{name:?} is named twice in {part:?}"));
+            return Err(t!(
+                "{name} is named twice in {text}",
+                name = quoted(name),
+                text = quoted(part)
+            ));
         }
         members.push(id);
     }
     let size = size.unwrap_or(members.len());
     if size == 0 || size > members.len() {
-        let count = members.len();
-        return Err(format!("{part:?} asks for {size} of {count} acceptors"));
+        let (text, all) = (quoted(part), members.len());
+        return Err(t!("{text} asks for {size} of {all} acceptors"));
     }
     Ok(subsets(&members, size))
 }
@@ -112,8 +124,9 @@ pub fn read_shape(text: &str, find: Find) -> Result<[Vec<ProcessSet>; 2], String
             let sets = read_quorums(&each(size), find)?;
             Ok([sets.clone(), sets])
         }
-        _ => Err(format!(
-            "{text:?} is not a quorum shape; try “grid: A,B|C,D” or “2 of each: A,B,C|D,E,F”"
+        _ => Err(t!(
+            "{text} is not a quorum shape; try “grid: A,B|C,D” or “2 of each: A,B,C|D,E,F”",
+            text = quoted(text)
         )),
     }
 }

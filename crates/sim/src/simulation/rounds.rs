@@ -1,6 +1,6 @@
 //! Gives ballots the rounds that a user has picked for them.
 
-use crate::base::{ProcessId, Round};
+use crate::base::{ProcessId, Round, t};
 use crate::protocol::{Any, Notice, Protocol};
 
 use super::Cluster;
@@ -57,8 +57,8 @@ impl Cluster {
                 None => process.node.proposer()?.last_round(),
             });
         match last.filter(|&last| round <= last) {
-            Some(Round(last)) => Err(format!(
-                "has already used round {last}, so its next round must be higher"
+            Some(Round(last)) => Err(t!(
+                "after a proposer’s name" @ "has already used round {last}, so its next round must be higher"
             )),
             None => Ok(()),
         }

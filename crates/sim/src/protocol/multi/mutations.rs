@@ -5,7 +5,8 @@
 //!
 //! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
-use crate::base::{Amnesia, named_enum};
+use crate::base::i18n::translate;
+use crate::base::{Amnesia, mark, named_enum};
 use crate::protocol::Mutation as Single;
 
 use super::Property;
@@ -32,36 +33,36 @@ named_enum! {
         /// Breaks the rule that a new leader first asks for earlier votes.
         NoPhase1 = Row {
             name: "no-phase-1",
-            label: "Leaders skip phase 1",
+            label: mark!("Leaders skip phase 1"),
             line: "P3",
-            meaning: "A new leader sends commands without asking for promises first.",
+            meaning: mark!("A new leader sends commands without asking for promises first."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §3: a new leader executes phase 1 for all instances",
         },
         /// Breaks the rule that a leader adopts reported votes.
         OwnValueAlways = Row {
             name: "own-value-always",
-            label: "Leaders ignore reported votes",
+            label: mark!("Leaders ignore reported votes"),
             line: "P5",
-            meaning: "A leader proposes its own commands in slots with reported votes.",
+            meaning: mark!("A leader proposes its own commands in slots with reported votes."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks the rule that a leader adopts reported votes in every slot.
         LeaderReadsOneSlot = Row {
             name: "leader-reads-one-slot",
-            label: "Leaders adopt votes only in the first slot",
+            label: mark!("Leaders adopt votes only in the first slot"),
             line: "P5",
-            meaning: "A leader adopts reported votes only in the first slot.",
+            meaning: mark!("A leader adopts reported votes only in the first slot."),
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
         /// Breaks the rule that a promise reports the votes of all slots.
         PromiseReportsLastSlot = Row {
             name: "promise-reports-last-slot",
-            label: "Acceptors report only their last slot",
+            label: mark!("Acceptors report only their last slot"),
             line: "A3",
-            meaning: "A promise reports only the vote in the highest slot.",
+            meaning: mark!("A promise reports only the vote in the highest slot."),
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
@@ -69,81 +70,81 @@ named_enum! {
         /// Raft, whose logs have no gaps.
         TakesOneWholeLog = Row {
             name: "takes-one-whole-log",
-            label: "Leaders copy one acceptor’s whole log",
+            label: mark!("Leaders copy one acceptor’s whole log"),
             line: "P5",
-            meaning: "A leader copies the whole log, gaps included, from the promise with the highest vote, much as Raft relies on one log.",
+            meaning: mark!("A leader copies the whole log, gaps included, from the promise with the highest vote, much as Raft relies on one log."),
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3; compare Raft §5.4.1",
         },
         /// Breaks the rule that one quorum of promises, called the leader's *view*, decides all slots.
         LeaderMixesViews = Row {
             name: "leader-mixes-views",
-            label: "Leaders mix promises from several quorums",
+            label: mark!("Leaders mix promises from several quorums"),
             line: "P4",
-            meaning: "A leader uses a different quorum of promises for each slot.",
+            meaning: mark!("A leader uses a different quorum of promises for each slot."),
             breaks: Some((CommandsOnce, 2, 2)),
             source: "PMS §3: one phase 1 for all instances",
         },
         /// Breaks the rule that a leader adopts the highest reported vote, by adopting the lowest.
         LowestVote = Row {
             name: "lowest-vote",
-            label: "Leaders adopt the lowest reported vote",
+            label: mark!("Leaders adopt the lowest reported vote"),
             line: "P5",
-            meaning: "A leader adopts the lowest reported vote in each slot.",
+            meaning: mark!("A leader adopts the lowest reported vote in each slot."),
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks the rule that a leader adopts the highest reported vote, by adopting an arbitrary one.
         AnyVote = Row {
             name: "any-vote",
-            label: "Leaders adopt any reported vote",
+            label: mark!("Leaders adopt any reported vote"),
             line: "P5",
-            meaning: "A leader adopts an arbitrary reported vote in each slot.",
+            meaning: mark!("A leader adopts an arbitrary reported vote in each slot."),
             breaks: Some((Agreement, 3, 1)),
             source: "PMS §2.2, P2c",
         },
         /// Breaks the rule that a vote is reported with the ballot in which it was cast.
         PromiseAsVoteBallot = Row {
             name: "promise-as-vote-ballot",
-            label: "Acceptors report votes with the promised ballot",
+            label: mark!("Acceptors report votes with the promised ballot"),
             line: "A3",
-            meaning: "An acceptor stores one ballot for both its promise and its votes, and reports votes with it.",
+            meaning: mark!("An acceptor stores one ballot for both its promise and its votes, and reports votes with it."),
             breaks: Some((Agreement, 3, 1)),
             source: "Sutra, On the correctness of Egalitarian Paxos, 2020",
         },
         /// Breaks the rule that each slot's vote has its own ballot.
         OneVoteBallotForAll = Row {
             name: "one-vote-ballot-for-all",
-            label: "Acceptors store one ballot for all votes",
+            label: mark!("Acceptors store one ballot for all votes"),
             line: "A3",
-            meaning: "An acceptor stores only its latest vote's ballot and uses it for all slots.",
+            meaning: mark!("An acceptor stores only its latest vote's ballot and uses it for all slots."),
             breaks: Some((Agreement, 3, 2)),
             source: "PMS §3: each instance has its own vote",
         },
         /// Breaks the rule that an acceptor does not vote below its promise.
         AcceptIgnoresPromise = Row {
             name: "accept-ignores-promise",
-            label: "Acceptors vote below their promise",
+            label: mark!("Acceptors vote below their promise"),
             line: "A5",
-            meaning: "An acceptor votes in any ballot, even one below its promise.",
+            meaning: mark!("An acceptor votes in any ballot, even one below its promise."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.2, P1a",
         },
         /// Breaks the rule that a promise covers every slot.
         PromiseForFirstSlotOnly = Row {
             name: "promise-for-first-slot-only",
-            label: "Acceptors honor their promise only in slot 1",
+            label: mark!("Acceptors honor their promise only in slot 1"),
             line: "A5",
-            meaning: "An acceptor honors its promise only in the first slot.",
+            meaning: mark!("An acceptor honors its promise only in the first slot."),
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3: phase 1 is for all instances at once",
         },
         /// Breaks the rule that slots are executed in order.
         ExecutesOutOfOrder = Row {
             name: "executes-out-of-order",
-            label: "Replicas execute slots out of order",
+            label: mark!("Replicas execute slots out of order"),
             line: "L3",
-            meaning: "A replica executes a command as soon as it is chosen, even if earlier slots are missing.",
+            meaning: mark!("A replica executes a command as soon as it is chosen, even if earlier slots are missing."),
             breaks: Some((PrefixConsistency, 1, 2)),
             source: "PMS §3: a server executes command i after all earlier ones",
         },
@@ -151,27 +152,27 @@ named_enum! {
         /// client *sessions*.
         NoSessions = Row {
             name: "no-sessions",
-            label: "Servers do not detect retried commands",
+            label: mark!("Servers do not detect retried commands"),
             line: "L3",
-            meaning: "Servers do not track executed commands, so a retried command is logged and executed again.",
+            meaning: mark!("Servers do not track executed commands, so a retried command is logged and executed again."),
             breaks: Some((ExactlyOnce, 1, 2)),
             source: "Paxos Made Moderately Complex, perform",
         },
         /// Breaks the rule that a client gets a reply only for a chosen command.
         AckAtFirstVote = Row {
             name: "ack-at-first-vote",
-            label: "Leaders reply after one vote",
+            label: mark!("Leaders reply after one vote"),
             line: "P8",
-            meaning: "A leader answers the client as soon as one acceptor has voted.",
+            meaning: mark!("A leader answers the client as soon as one acceptor has voted."),
             breaks: Some((AckedIsChosen, 1, 1)),
             source: "PMS §2.3",
         },
         /// Breaks the rule that a new leader fills gaps.
         GapLeftOpen = Row {
             name: "gap-left-open",
-            label: "Leaders leave gaps open",
+            label: mark!("Leaders leave gaps open"),
             line: "P6",
-            meaning: "A new leader does not fill empty slots below slots with reported votes.",
+            meaning: mark!("A new leader does not fill empty slots below slots with reported votes."),
             breaks: Some((Decides, 2, 2)),
             source: "PMS §3: no-ops fill the gap",
         },
@@ -179,9 +180,9 @@ named_enum! {
         /// [`Mutation::AckWhenChosen`] violate real-time order with only two ballots.
         GapGetsCommand = Row {
             name: "gap-gets-command",
-            label: "Leaders fill gaps with commands",
+            label: mark!("Leaders fill gaps with commands"),
             line: "P6",
-            meaning: "A new leader fills a gap with the next command instead of a no-op. On its own, this is safe.",
+            meaning: mark!("A new leader fills a gap with the next command instead of a no-op. On its own, this is safe."),
             breaks: None,
             source: "PMS §3: it could, but no-ops let commands keep their order",
         },
@@ -190,81 +191,81 @@ named_enum! {
         /// another rule, so the model checker computes it, and [`Mutation::breaks`] returns `None`.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
-            label: "Leaders reply before executing",
+            label: mark!("Leaders reply before executing"),
             line: "P8",
-            meaning: "A leader replies once a command is chosen, even if earlier slots are open. This can reorder commands.",
+            meaning: mark!("A leader replies once a command is chosen, even if earlier slots are open. This can reorder commands."),
             breaks: None,
             source: "Paxos Made Moderately Complex, perform",
         },
         /// Breaks the rule that the promise and the votes survive a crash.
         Amnesia = Row {
             name: "amnesia",
-            label: "Acceptors forget everything in a crash",
+            label: mark!("Acceptors forget everything in a crash"),
             line: "A1",
-            meaning: "A crash erases an acceptor's promise and all its votes.",
+            meaning: mark!("A crash erases an acceptor's promise and all its votes."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
         /// Breaks the rule that the promise survives a crash.
         AmnesiaPromise = Row {
             name: "amnesia-promise",
-            label: "Acceptors forget their promise in a crash",
+            label: mark!("Acceptors forget their promise in a crash"),
             line: "A1",
-            meaning: "A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject.",
+            meaning: mark!("A crash erases an acceptor's promise, so it may vote in a ballot it promised to reject."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
         /// Breaks the rule that the votes survive a crash.
         AmnesiaVote = Row {
             name: "amnesia-vote",
-            label: "Acceptors forget their votes in a crash",
+            label: mark!("Acceptors forget their votes in a crash"),
             line: "A1",
-            meaning: "A crash erases an acceptor's votes, so its next promise omits commands that may be chosen.",
+            meaning: mark!("A crash erases an acceptor's votes, so its next promise omits commands that may be chosen."),
             breaks: Some((Agreement, 2, 1)),
             source: "PMS §2.5, stable storage",
         },
         /// Safe variant: an acceptor votes only in the ballot that it has promised.
         StrictAccept = Row {
             name: "strict-accept",
-            label: "Acceptors vote only in the promised ballot",
+            label: mark!("Acceptors vote only in the promised ballot"),
             line: "A5",
-            meaning: "An acceptor votes only in the ballot it last promised.",
+            meaning: mark!("An acceptor votes only in the ballot it last promised."),
             breaks: None,
             source: "Lamport, The Part-Time Parliament (1998)",
         },
         /// Safe variant: a vote does not raise the promise, but never replaces a higher vote.
         KeepsHighestVote = Row {
             name: "keeps-highest-vote",
-            label: "Acceptors keep their highest vote instead of raising the promise",
+            label: mark!("Acceptors keep their highest vote instead of raising the promise"),
             line: "A6",
-            meaning: "A vote does not raise the promise, but a lower vote never overwrites a higher one in the same slot.",
+            meaning: mark!("A vote does not raise the promise, but a lower vote never overwrites a higher one in the same slot."),
             breaks: None,
             source: "CASSANDRA-17162",
         },
         /// Safe variant: a lost promise can be requested again.
         AnswersEqualPrepare = Row {
             name: "answers-equal-prepare",
-            label: "Acceptors answer the same Prepare again",
+            label: mark!("Acceptors answer the same Prepare again"),
             line: "A2",
-            meaning: "An acceptor answers a repeated Prepare with its promise and its current votes.",
+            meaning: mark!("An acceptor answers a repeated Prepare with its promise and its current votes."),
             breaks: None,
             source: "phxpaxos (issue 34)",
         },
         /// Safe variant: an acceptor also reports its votes to a lower ballot.
         AnswersAnyPrepare = Row {
             name: "answers-any-prepare",
-            label: "Acceptors answer lower Prepares too",
+            label: mark!("Acceptors answer lower Prepares too"),
             line: "A2",
-            meaning: "An acceptor answers a Prepare below its promise by reporting its votes, and keeps the higher promise.",
+            meaning: mark!("An acceptor answers a Prepare below its promise by reporting its votes, and keeps the higher promise."),
             breaks: None,
             source: "Paxos, Phase1b(a) with m.bal ≠ maxBal[a], and maxBal never lowered",
         },
         /// Safe variant: an acceptor does not rely on ballots being unique.
         OneVotePerBallot = Row {
             name: "one-vote-per-ballot",
-            label: "Acceptors vote for one command per ballot and slot",
+            label: mark!("Acceptors vote for one command per ballot and slot"),
             line: "A6",
-            meaning: "An acceptor never votes for two commands in one ballot and slot. With unique ballots this changes nothing.",
+            meaning: mark!("An acceptor never votes for two commands in one ballot and slot. With unique ballots this changes nothing."),
             breaks: None,
             source: "Voting, VoteFor(a, b, v): a has not voted in ballot b",
         },
@@ -274,7 +275,7 @@ named_enum! {
 impl Mutation {
     /// Returns a description in a few words.
     pub fn label(self) -> &'static str {
-        self.row().label
+        translate(self.row().label)
     }
 
     /// Returns the label, such as `A5`, of the line that this mutation changes in the playground's pseudocode.
@@ -305,7 +306,7 @@ impl Mutation {
 
     /// Returns an explanation in a sentence or two.
     pub fn meaning(self) -> &'static str {
-        self.row().meaning
+        translate(self.row().meaning)
     }
 
     /// Returns where the literature states the rule.

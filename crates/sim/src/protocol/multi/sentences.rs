@@ -1,8 +1,8 @@
-//! The English sentences that describe the steps of Multi-Paxos, and the labels of its messages.
+//! The sentences that describe the steps of Multi-Paxos, and the labels of its messages.
 //!
 //! A *step* records what one handler did, and why. In this file, `me` is the name of the process that took the step.
 
-use crate::base::{Ballot, Phrase, ProcessId, Token, Value, Vocabulary, Vote, phrase};
+use crate::base::{Ballot, Phrase, ProcessId, Token, Value, Vocabulary, Vote, t, tp};
 
 use super::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, Message, ReplicaStep, SlotVote, Source, Step,
@@ -21,7 +21,7 @@ pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> P
         }
         _ => None,
     };
-    let mut sentence = match step {
+    let event = match step {
         Step::Leader(step) => sentences.leader(me, step),
         Step::Acceptor(step) => sentences.acceptor(me, step),
         Step::Replica(step) => sentences.replica(me, step),
@@ -29,10 +29,10 @@ pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> P
         Step::Member(step) => step.describe(names, me),
         Step::Lease(step) => step.describe(names, me),
     };
-    sentence
-        .0
-        .extend(result.map(|result| format!(". Result: {result}").into()));
-    sentence
+    match result {
+        Some(result) => tp!("{event}. Result: {result}"),
+        None => event,
+    }
 }
 
 /// Formats a message, such as `Accept(1.P, slot 2, set x 1)`.
@@ -46,34 +46,43 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
             ref votes,
         } => match votes.len() {
             0 => format!("Promise({})", ballot(number)),
-            1 => format!("Promise({}, slot {})", ballot(number), votes[0].slot),
-            more => format!("Promise({}, {more} slots)", ballot(number)),
+            1 => t!(
+                "Promise({ballot}, slot {slot})",
+                ballot = ballot(number),
+                slot = votes[0].slot
+            ),
+            count => t!(
+                "Promise({ballot}, {count} slot)" | "Promise({ballot}, {count} slots)",
+                ballot = ballot(number)
+            ),
         },
         Message::Accept {
             ballot: number,
             slot,
             value: proposed,
             ..
-        } => format!(
-            "Accept({}, slot {slot}, {})",
-            ballot(number),
-            value(proposed)
+        } => t!(
+            "Accept({ballot}, slot {slot}, {value})",
+            ballot = ballot(number),
+            value = value(proposed)
         ),
         Message::Accepted {
             ballot: number,
             slot,
             value: proposed,
-        } => format!(
-            "Accepted({}, slot {slot}, {})",
-            ballot(number),
-            value(proposed)
+        } => t!(
+            "Accepted({ballot}, slot {slot}, {value})",
+            ballot = ballot(number),
+            value = value(proposed)
         ),
         Message::Nack {
             ballot: number,
             promised,
         } => format!("Nack({}, {})", ballot(number), ballot(promised)),
-        Message::Ask { from, .. } => format!("Ask(from slot {from})"),
-        Message::Tell { slot, vote, .. } => format!("Tell(slot {slot}, {})", value(vote.value)),
+        Message::Ask { from, .. } => t!("Ask(from slot {from})"),
+        Message::Tell { slot, vote, .. } => {
+            t!("Tell(slot {slot}, {value})", value = value(vote.value))
+        }
         Message::Request { command, .. } => format!("Request({})", value(command)),
         Message::Reply { command, after, .. } => match names.result_text(None, command, after) {
             Some(result) => format!("Reply({} → {result})", value(command)),
@@ -96,180 +105,163 @@ impl Sentences<'_> {
 
     /// Formats a vote with its slot and ballot.
     fn vote(&self, slot: u32, vote: Vote) -> Phrase {
-        let in_slot = format!(" in slot {slot}, ballot ");
-        phrase![self.0.value(vote.value), in_slot, self.ballot(vote.ballot)]
+        let (value, ballot) = (self.0.value(vote.value), self.ballot(vote.ballot));
+        tp!("{value} in slot {slot}, ballot {ballot}")
     }
 
     #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn leader(&self, me: Token, step: &LeaderStep) -> Phrase {
-        match step {
+        match *step {
             LeaderStep::Began {
                 ballot,
                 command,
                 from,
                 abandoned,
-            } => self.began(me, *ballot, *command, *from, *abandoned),
-            LeaderStep::Queued { ballot, command } => phrase![
-                me,
-                " will put ",
-                self.0.value(*command),
-                " in the log once it has a quorum for ",
-                self.ballot(*ballot)
-            ],
+            } => self.began(&me, ballot, command, from, abandoned),
+            LeaderStep::Queued { ballot, command } => {
+                let (ballot, command) = (self.ballot(ballot), self.0.value(command));
+                tp!("{me} will put {command} in the log once it has a quorum for {ballot}")
+            }
             LeaderStep::PromiseCounted {
                 ballot,
                 from,
                 votes,
                 counted: (have, need),
             } => {
-                let reports = match votes {
-                    0 => String::new(),
-                    1 => ". It reports a vote in one slot".into(),
-                    more => format!(". It reports votes in {more} slots"),
-                };
-                let (from, ballot) = (self.0.process(*from), self.ballot(*ballot));
-                let so_far = format!(": {have} of {need} needed for ");
-                phrase![from, "’s promise reaches ", me, so_far, ballot, reports]
+                let (from, ballot) = (self.0.process(from), self.ballot(ballot));
+                let event =
+                    tp!("{from}’s promise reaches {me}: {have} of {need} needed for {ballot}");
+                match votes {
+                    0 => event,
+                    count => tp!("{event}. It reports a vote in one slot"
+                        | "{event}. It reports votes in {count} slots"),
+                }
             }
             LeaderStep::Elected {
                 ballot,
-                promised_by,
-                reported,
+                ref promised_by,
+                reported: slot,
                 from,
-            } => phrase![me, " becomes leader in ", self.ballot(*ballot), ": "]
-                .and(self.0.list(promised_by))
-                .and(phrase![match *reported >= *from {
-                    true => format!(
-                        " promised for all slots, with votes reported up to slot {reported}"
-                    ),
-                    false => " promised for all slots, with no votes reported".into(),
-                }]),
-            LeaderStep::Ignored { ballot } => phrase![
-                me,
-                " ignores a reply for ",
-                self.ballot(*ballot),
-                ": it is no longer needed"
-            ],
+            } => {
+                let (ballot, acceptors) = (self.ballot(ballot), self.0.list(promised_by));
+                let event =
+                    tp!("{me} becomes leader in {ballot}: {acceptors} promised for all slots");
+                match slot >= from {
+                    true => tp!("{event}, with votes reported up to slot {slot}"),
+                    false => tp!("{event}, with no votes reported"),
+                }
+            }
+            LeaderStep::Ignored { ballot } => tp!(
+                "{me} ignores a reply for {ballot}: it is no longer needed",
+                ballot = self.ballot(ballot)
+            ),
             LeaderStep::Asked {
                 ballot,
                 slot,
                 value,
                 source,
                 ..
-            } => phrase![
-                me,
-                " proposes ",
-                self.0.value(*value),
-                format!(" in slot {slot}, ballot "),
-                self.ballot(*ballot)
-            ]
-            .and(self.why(*source)),
+            } => {
+                let (value, ballot) = (self.0.value(value), self.ballot(ballot));
+                self.with_source(
+                    tp!("{me} proposes {value} in slot {slot}, ballot {ballot}"),
+                    source,
+                )
+            }
             LeaderStep::Deferred { slot, command } => {
-                phrase![
-                    me,
-                    " holds back ",
-                    self.0.value(*command),
-                    format!(": slot {slot} must wait until more earlier slots are chosen")
-                ]
+                let command = self.0.value(command);
+                tp!(
+                    "{me} holds back {command}: slot {slot} must wait until more earlier slots are chosen"
+                )
             }
             LeaderStep::Refused {
                 ballot,
                 from,
                 promised,
                 hopeless,
-            } => phrase![
-                me,
-                " hears that ",
-                self.0.process(*from),
-                " refuses ",
-                self.ballot(*ballot),
-                ": it has promised ",
-                self.ballot(*promised),
-                match hopeless {
-                    true => ". Too few acceptors remain for a quorum",
-                    false => "",
+            } => {
+                let (from, ballot, promised) = (
+                    self.0.process(from),
+                    self.ballot(ballot),
+                    self.ballot(promised),
+                );
+                match tp!("{me} hears that {from} refuses {ballot}: it has promised {promised}") {
+                    event if hopeless => tp!("{event}. Too few acceptors remain for a quorum"),
+                    event => event,
                 }
-            ],
+            }
             LeaderStep::PassedOn { command, to, .. } => {
-                let (command, to) = (self.0.value(*command), self.0.process(*to));
-                phrase![me, " forwards ", command, " to ", to, ", the leader"]
+                let (command, leader) = (self.0.value(command), self.0.process(to));
+                tp!("{me} forwards {command} to {leader}, the leader")
             }
-            LeaderStep::Answered { command, to, .. } => phrase![
-                me,
-                " tells ",
-                match to {
-                    Some(client) => self.0.process(*client),
-                    None => "the client".into(),
-                },
-                " that ",
-                self.0.value(*command),
-                " is done"
-            ],
-            LeaderStep::Beat { ballot, .. } => {
-                phrase![me, " sends a heartbeat as leader of ", self.ballot(*ballot)]
-            }
+            LeaderStep::Answered { command, to, .. } => match (self.0.value(command), to) {
+                (command, Some(to)) => tp!(
+                    "{me} tells {to} that {command} is done",
+                    to = self.0.process(to)
+                ),
+                (command, None) => tp!("{me} tells the client that {command} is done"),
+            },
+            LeaderStep::Beat { ballot, .. } => tp!(
+                "{me} sends a heartbeat as leader of {ballot}",
+                ballot = self.ballot(ballot)
+            ),
             LeaderStep::Heard { ballot, is_new } => {
-                let does = if *is_new { " follows " } else { " hears from " };
-                let leader = self.0.process(ballot.proposer);
-                phrase![me, does, leader, ", the leader of ", self.ballot(*ballot)]
+                match (self.0.process(ballot.proposer), self.ballot(ballot)) {
+                    (leader, ballot) if is_new => {
+                        tp!("{me} follows {leader}, the leader of {ballot}")
+                    }
+                    (leader, ballot) => tp!("{me} hears from {leader}, the leader of {ballot}"),
+                }
             }
-            LeaderStep::Unheeded { ballot, higher } => phrase![
-                me,
-                " does not follow ",
-                self.0.process(ballot.proposer),
-                ", the leader of ",
-                self.ballot(*ballot),
-                ": it has seen ",
-                self.ballot(*higher)
-            ],
+            LeaderStep::Unheeded { ballot, higher } => {
+                let (leader, ballot, higher) = (
+                    self.0.process(ballot.proposer),
+                    self.ballot(ballot),
+                    self.ballot(higher),
+                );
+                tp!("{me} does not follow {leader}, the leader of {ballot}: it has seen {higher}")
+            }
         }
     }
 
     fn began(
         &self,
-        me: Token,
+        me: &Token,
         ballot: Ballot,
         command: Option<Value>,
-        from: u32,
+        slot: u32,
         abandoned: Option<Ballot>,
     ) -> Phrase {
-        let abandons = abandoned.map_or_else(Phrase::default, |abandoned| {
-            phrase![", and abandons ", self.ballot(abandoned)]
-        });
-        let wants = match command {
-            Some(command) => phrase![
-                me,
-                " tries to become leader to put ",
-                self.0.value(command),
-                " in the log"
-            ],
-            None => phrase![me, " tries to become leader"],
+        let event = match command.map(|it| self.0.value(it)) {
+            Some(command) => tp!("{me} tries to become leader to put {command} in the log"),
+            None => tp!("{me} tries to become leader"),
         };
-        wants
-            .and(phrase![
-                ": it asks for promises in ",
-                self.ballot(ballot),
-                format!(" and for earlier votes from slot {from} on")
-            ])
-            .and(abandons)
+        let ballot = self.ballot(ballot);
+        let event = tp!(
+            "{event}: it asks for promises in {ballot} and for earlier votes from slot {slot} on"
+        );
+        match abandoned {
+            Some(old) => tp!("{event}, and abandons {ballot}", ballot = self.ballot(old)),
+            None => event,
+        }
     }
 
-    /// Returns the clause that explains why a leader proposes a command.
-    fn why(&self, source: Source) -> Phrase {
+    /// Adds why a leader proposes a command.
+    fn with_source(&self, event: Phrase, source: Source) -> Phrase {
         match source {
-            Source::Own => Phrase::default(),
-            Source::Reported(vote) => phrase![
-                ": that value has a vote in ",
-                self.ballot(vote.ballot),
-                ", so it may already be chosen"
-            ],
-            Source::Gap => {
-                phrase![": votes were reported only in later slots, so it fills the gap"]
+            Source::Own => event,
+            Source::Reported(vote) => {
+                let ballot = self.ballot(vote.ballot);
+                tp!("{event}: that value has a vote in {ballot}, so it may already be chosen")
             }
-            Source::Padding => phrase![": it fills the window, so that the change takes effect"],
-            Source::InsteadOf(vote) => phrase![", although a vote for "]
-                .and(self.0.vote(vote))
-                .and(phrase![" was reported (broken rule)"]),
+            Source::Gap => {
+                tp!("{event}: votes were reported only in later slots, so it fills the gap")
+            }
+            Source::Padding => tp!("{event}: it fills the window, so that the change takes effect"),
+            Source::InsteadOf(vote) => tp!(
+                "{event}, although a vote for {vote} was reported (broken rule)",
+                vote = self.0.vote(vote)
+            ),
         }
     }
 
@@ -277,175 +269,149 @@ impl Sentences<'_> {
         match *step {
             ClientStep::Asked {
                 command, of, again, ..
-            } => {
-                let (command, of) = (self.0.value(command), self.0.process(of));
-                let again = if again { " (retry)" } else { "" };
-                phrase![me, " asks ", of, " to execute ", command, again]
-            }
-            ClientStep::Queued { command } => {
-                let command = self.0.value(command);
-                phrase![me, " will submit ", command, " after its current command"]
-            }
+            } => match (self.0.value(command), self.0.process(of)) {
+                (command, server) if again => {
+                    tp!("{me} asks {server} to execute {command} (retry)")
+                }
+                (command, server) => tp!("{me} asks {server} to execute {command}"),
+            },
+            ClientStep::Queued { command } => tp!(
+                "{me} will submit {command} after its current command",
+                command = self.0.value(command)
+            ),
             ClientStep::Told { command, by, .. } => {
-                let (command, by) = (self.0.value(command), self.0.process(by));
-                phrase![me, " hears from ", by, " that ", command, " is done"]
+                let (command, server) = (self.0.value(command), self.0.process(by));
+                tp!("{me} hears from {server} that {command} is done")
             }
-            ClientStep::Ignored { command } => {
-                phrase![
-                    me,
-                    " already knows that ",
-                    self.0.value(command),
-                    " is done"
-                ]
-            }
+            ClientStep::Ignored { command } => tp!(
+                "{me} already knows that {command} is done",
+                command = self.0.value(command)
+            ),
         }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, me: Token, step: &AcceptorStep) -> Phrase {
-        let reports = |votes: &[SlotVote]| match votes.len() {
-            0 => ". It has no votes in the requested slots".into(),
-            1 => format!(". It reports its vote in slot {}", votes[0].slot),
-            more => format!(". It reports its votes in {more} slots"),
+        let with_report = |event: Phrase, votes: &[SlotVote]| match votes {
+            [] => tp!("{event}. It has no votes in the requested slots"),
+            [SlotVote { slot, .. }] => tp!("{event}. It reports its vote in slot {slot}"),
+            _ => tp!(
+                "{event}. It reports its vote in one slot"
+                    | "{event}. It reports its votes in {count} slots",
+                count = votes.len()
+            ),
         };
         match *step {
             AcceptorStep::Promised {
                 ballot, ref votes, ..
-            } => {
-                phrase![
-                    me,
-                    " promises ",
-                    self.ballot(ballot),
-                    " for all slots",
-                    reports(votes)
-                ]
-            }
+            } => with_report(
+                tp!(
+                    "{me} promises {ballot} for all slots",
+                    ballot = self.ballot(ballot)
+                ),
+                votes,
+            ),
             AcceptorStep::PromisedAgain {
                 ballot,
                 promised,
                 ref votes,
-            } => phrase![
-                me,
-                " answers the Prepare for ",
-                self.ballot(ballot),
-                " and keeps its promise for ",
-                self.ballot(promised),
-                reports(votes)
-            ],
-            AcceptorStep::NotPromised { slot, ballot } => phrase![
-                me,
-                " does not vote in ",
-                self.ballot(ballot),
-                format!(", slot {slot}: it has not promised that ballot")
-            ],
-            AcceptorStep::HasVoted { slot, vote } => {
-                phrase![me, " does not vote again: it has voted for "].and(self.vote(slot, vote))
+            } => {
+                let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
+                with_report(
+                    tp!(
+                        "{me} answers the Prepare for {ballot} and keeps its promise for {promised}"
+                    ),
+                    votes,
+                )
             }
-            AcceptorStep::AlreadyPromised { ballot } => {
-                phrase![me, " has promised ", self.ballot(ballot), " already"]
+            AcceptorStep::NotPromised { slot, ballot } => {
+                let ballot = self.ballot(ballot);
+                tp!("{me} does not vote in {ballot}, slot {slot}: it has not promised that ballot")
             }
-            AcceptorStep::PrepareRefused { ballot, promised } => phrase![
-                me,
-                " does not promise ",
-                self.ballot(ballot),
-                ": it has promised ",
-                self.ballot(promised)
-            ],
-            AcceptorStep::Voted { slot, vote, before } => phrase![me, " votes for "]
-                .and(self.vote(slot, vote))
-                .and(match before {
-                    Some(before) if before > vote.ballot => phrase![
-                        ", although it has promised ",
-                        self.ballot(before),
-                        " (broken rule)"
-                    ],
-                    _ => Phrase::default(),
-                }),
-            AcceptorStep::VotedAgain { slot, vote } => {
-                phrase![me, " repeats its vote for "].and(self.vote(slot, vote))
+            AcceptorStep::HasVoted { slot, vote } => tp!(
+                "{me} does not vote again: it has voted for {vote}",
+                vote = self.vote(slot, vote)
+            ),
+            AcceptorStep::AlreadyPromised { ballot } => tp!(
+                "{me} has promised {ballot} already",
+                ballot = self.ballot(ballot)
+            ),
+            AcceptorStep::PrepareRefused { ballot, promised } => {
+                let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
+                tp!("{me} does not promise {ballot}: it has promised {promised}")
             }
+            AcceptorStep::Voted { slot, vote, before } => {
+                let higher = before
+                    .filter(|&it| it > vote.ballot)
+                    .map(|it| self.ballot(it));
+                match (self.vote(slot, vote), higher) {
+                    (vote, Some(promised)) => tp!(
+                        "{me} votes for {vote}, although it has promised {promised} (broken rule)"
+                    ),
+                    (vote, None) => tp!("{me} votes for {vote}"),
+                }
+            }
+            AcceptorStep::VotedAgain { slot, vote } => tp!(
+                "{me} repeats its vote for {vote}",
+                vote = self.vote(slot, vote)
+            ),
             AcceptorStep::AcceptRefused {
                 slot,
                 ballot,
                 promised,
-            } => phrase![
-                me,
-                " does not vote in ",
-                self.ballot(ballot),
-                format!(", slot {slot}: it has promised "),
-                self.ballot(promised)
-            ],
+            } => {
+                let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
+                tp!("{me} does not vote in {ballot}, slot {slot}: it has promised {promised}")
+            }
         }
     }
 
     fn replica(&self, me: Token, step: &ReplicaStep) -> Phrase {
-        match step {
+        match *step {
             ReplicaStep::Counted {
                 slot,
                 vote,
                 from,
                 counted: (have, need),
-            } => phrase![self.0.process(*from), "’s vote for "]
-                .and(self.vote(*slot, *vote))
-                .and(phrase![
-                    " reaches ",
-                    me,
-                    format!(": {have} of {need} needed")
-                ]),
+            } => {
+                let (from, vote) = (self.0.process(from), self.vote(slot, vote));
+                tp!("{from}’s vote for {vote} reaches {me}: {have} of {need} needed")
+            }
             ReplicaStep::Learned {
                 slot,
                 vote,
-                voted_by,
-            } => phrase![
-                me,
-                format!(" learns that slot {slot} holds "),
-                self.0.value(vote.value),
-                ": "
-            ]
-            .and(self.0.list(voted_by))
-            .and(phrase![" voted for it in ", self.ballot(vote.ballot)]),
-            ReplicaStep::Unneeded { slot, .. } => {
-                let why = "it has already counted this vote, or knows the slot";
-                phrase![me, format!(" ignores a vote for slot {slot}: {why}")]
+                ref voted_by,
+            } => {
+                let (value, voters, ballot) = (
+                    self.0.value(vote.value),
+                    self.0.list(voted_by),
+                    self.ballot(vote.ballot),
+                );
+                tp!("{me} learns that slot {slot} holds {value}: {voters} voted for it in {ballot}")
             }
-            ReplicaStep::Executed { slot, command } => {
-                phrase![
-                    me,
-                    " executes ",
-                    self.0.value(*command),
-                    format!(" from slot {slot}")
-                ]
+            ReplicaStep::Unneeded { slot, .. } => tp!(
+                "{me} ignores a vote for slot {slot}: it has already counted this vote, or knows the slot"
+            ),
+            ReplicaStep::Executed { slot, command } => tp!(
+                "{me} executes {command} from slot {slot}",
+                command = self.0.value(command)
+            ),
+            ReplicaStep::Skipped { slot, command } => tp!(
+                "{me} skips {command} in slot {slot}: already executed",
+                command = self.0.value(command)
+            ),
+            ReplicaStep::Passed { slot } => tp!("{me} skips the no-op in slot {slot}"),
+            ReplicaStep::Asked { of, from: slot } => tp!(
+                "{me} is missing slot {slot} and asks {server}",
+                server = self.0.process(of)
+            ),
+            ReplicaStep::Told { to, slot, vote } => {
+                let (to, value) = (self.0.process(to), self.0.value(vote.value));
+                tp!("{me} tells {to} that slot {slot} holds {value}")
             }
-            ReplicaStep::Skipped { slot, command } => phrase![
-                me,
-                " skips ",
-                self.0.value(*command),
-                format!(" in slot {slot}: already executed")
-            ],
-            ReplicaStep::Passed { slot } => {
-                phrase![me, format!(" skips the no-op in slot {slot}")]
-            }
-            ReplicaStep::Asked { of, from } => {
-                phrase![
-                    me,
-                    format!(" is missing slot {from} and asks "),
-                    self.0.process(*of)
-                ]
-            }
-            ReplicaStep::Told { to, slot, vote } => phrase![
-                me,
-                " tells ",
-                self.0.process(*to),
-                format!(" that slot {slot} holds "),
-                self.0.value(vote.value)
-            ],
-            ReplicaStep::Heard { slot, vote } => {
-                phrase![
-                    me,
-                    format!(" hears that slot {slot} holds "),
-                    self.0.value(vote.value)
-                ]
-            }
+            ReplicaStep::Heard { slot, vote } => tp!(
+                "{me} hears that slot {slot} holds {value}",
+                value = self.0.value(vote.value)
+            ),
         }
     }
 }

@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
+
 /// The maximum length of a key, in characters.
 pub const KEY_LIMIT: usize = 20;
 
@@ -30,11 +33,10 @@ pub struct NoCommand {
 
 impl fmt::Display for NoCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let NoCommand { column, wanted } = self;
-        write!(
-            f,
-            "is not a command: expected {wanted} at character {column}; try “set x 1”, “get x”, “add x 1” or “cas x 1 2”"
-        )
+        let (column, wanted) = (self.column, translate(self.wanted));
+        f.write_str(&t!(
+            "after the typed text" @ "is not a command: expected {wanted} at character {column}; try “set x 1”, “get x”, “add x 1” or “cas x 1 2”"
+        ))
     }
 }
 
@@ -113,7 +115,7 @@ impl Request {
             "add" => Request::Add(key(&mut words)?, words.number()?),
             "cas" => Request::Cas(key(&mut words)?, words.number()?, words.number()?),
             _ => {
-                let wanted = "set, get, add or cas";
+                let wanted = mark!("set, get, add or cas");
                 return Err(NoCommand { column, wanted });
             }
         };
@@ -121,7 +123,7 @@ impl Request {
         // At most one more word may follow, and it must be a tag such as `#2`.
         let tag = rest.strip_prefix('#').map(str::parse::<u32>);
         if !rest.is_empty() && !matches!(tag, Some(Ok(_))) || !words.next().0.is_empty() {
-            let wanted = "the end or a number such as #2";
+            let wanted = mark!("the end or a number such as #2");
             return Err(NoCommand { column, wanted });
         }
         Ok(request)
@@ -156,7 +158,7 @@ impl<'a> Tokenizer<'a> {
             true => Ok(word.into()),
             false => Err(NoCommand {
                 column,
-                wanted: "a name of up to 20 letters and digits",
+                wanted: mark!("a name of up to 20 letters and digits"),
             }),
         }
     }
@@ -165,8 +167,8 @@ impl<'a> Tokenizer<'a> {
         let (word, column) = self.next();
         let digits = word.strip_prefix(['-', '+']).unwrap_or(word);
         let wanted = match !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit()) {
-            true => "a number that fits in a signed 64-bit integer",
-            false => "a whole number",
+            true => mark!("a number that fits in a signed 64-bit integer"),
+            false => mark!("a whole number"),
         };
         word.parse().map_err(|_| NoCommand { column, wanted })
     }

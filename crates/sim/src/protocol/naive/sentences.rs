@@ -3,7 +3,7 @@
 //! In that protocol, which has no ballots, each acceptor votes once, for the first value that it receives. A *step*
 //! records what one handler did, and why.
 
-use crate::base::{Phrase, ProcessId, Token, Value, Vocabulary, phrase};
+use crate::base::{Phrase, ProcessId, Token, Value, Vocabulary, tp};
 
 use super::step::{Message, Step};
 
@@ -17,66 +17,51 @@ pub(super) fn step(
     let me = names.process(process);
     let named = |value: &Value| names.value(*value);
     match step {
-        Step::Suggested { value } => phrase![
-            me,
-            match acceptors {
-                1 => " asks the only acceptor to vote for ",
-                _ => " asks every acceptor to vote for ",
-            },
-            named(value)
-        ],
-        Step::Voted { value } => phrase![
-            me,
-            " votes for ",
-            named(value),
-            ": the first value it received"
-        ],
+        Step::Suggested { value } => match (named(value), acceptors) {
+            (value, 1) => tp!("{me} asks the only acceptor to vote for {value}"),
+            (value, _) => tp!("{me} asks every acceptor to vote for {value}"),
+        },
+        Step::Voted { value } => tp!(
+            "{me} votes for {value}: the first value it received",
+            value = named(value)
+        ),
         // The acceptor was asked for the same value again, so describe this as a repeat and not as a refusal.
         Step::VotedBefore { value, suggested } if value == suggested => {
-            phrase![me, " repeats its vote for ", named(value)]
+            tp!("{me} repeats its vote for {vote}", vote = named(value))
         }
-        Step::VotedBefore { value, suggested } => phrase![
-            me,
-            " does not vote for ",
-            named(suggested),
-            ": it has voted for ",
-            named(value),
-            " and votes only once"
-        ],
+        Step::VotedBefore { value, suggested } => {
+            let (value, other) = (named(value), named(suggested));
+            tp!("{me} does not vote for {other}: it has voted for {value} and votes only once")
+        }
         Step::Counted {
             value,
             from,
             have,
             need,
-        } => phrase![
-            names.process(*from),
-            "’s vote for ",
-            named(value),
-            " reaches ",
-            me,
-            format!(": {have} of {need} needed")
-        ],
-        Step::Learned { value, voted_by } => phrase![me, " learns ", named(value), ": "]
-            .and(names.list(voted_by))
-            .and(phrase![" voted for it"]),
+        } => {
+            let (from, vote) = (names.process(*from), named(value));
+            tp!("{from}’s vote for {vote} reaches {me}: {have} of {need} needed")
+        }
+        Step::Learned { value, voted_by } => {
+            let (value, voters) = (named(value), names.list(voted_by));
+            tp!("{me} learns {value}: {voters} voted for it")
+        }
         Step::Contradicted {
             value,
             voted_by,
             learned,
-        } => phrase![me, " has a quorum of votes for ", named(value), ": "]
-            .and(names.list(voted_by))
-            .and(phrase![
-                " voted for it. But it had already learned ",
-                named(learned)
-            ]),
-        Step::Unneeded { value, from } => phrase![
-            me,
-            " ignores ",
-            names.process(*from),
-            "’s vote for ",
-            named(value),
-            ": it has already counted that vote, or learned a value"
-        ],
+        } => {
+            let (value, voters, learned) = (named(value), names.list(voted_by), named(learned));
+            tp!(
+                "{me} has a quorum of votes for {value}: {voters} voted for it. But it had already learned {learned}"
+            )
+        }
+        Step::Unneeded { value, from } => {
+            let (from, value) = (names.process(*from), named(value));
+            tp!(
+                "{me} ignores {from}’s vote for {value}: it has already counted that vote, or learned a value"
+            )
+        }
     }
 }
 

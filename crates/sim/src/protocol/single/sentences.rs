@@ -1,11 +1,11 @@
-//! The English sentences that describe the steps of single-decree Paxos, and the labels of its messages.
+//! The sentences that describe the steps of single-decree Paxos, and the labels of its messages.
 //!
 //! A *step* records what one handler did, and why. A *broken rule* is a deliberate bug that can be switched on, to show
 //! why the rule is needed. In this file, `me` is the name of the process that took the step.
 
 use std::cmp::Ordering;
 
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, Vote, phrase};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, Vote, tp};
 
 use super::config::Config;
 use super::{
@@ -58,460 +58,438 @@ struct Sentences<'a> {
 }
 
 impl Sentences<'_> {
+    fn ballot(&self, ballot: Ballot) -> Token {
+        self.names.ballot(ballot)
+    }
+
     fn proposer(&self, process: ProcessId, step: &ProposerStep) -> Phrase {
         let me = self.names.process(process);
-        match step {
+        match *step {
             ProposerStep::Started {
                 ballot,
                 own_value,
                 abandoned,
-            } => self.started(me, *ballot, *own_value, *abandoned),
+            } => self.started(&me, ballot, own_value, abandoned),
             ProposerStep::PromiseCounted {
                 ballot,
                 promise,
                 have,
                 need,
-            } => self
-                .counted(me, "promise", *ballot, promise.from, (*have, *need))
-                .and(self.older_promise_remark(*promise, *ballot))
-                .and(self.reported(promise.vote)),
+            } => self.promise_counted(&me, ballot, promise, (have, need)),
             ProposerStep::PromiseQuorum {
                 ballot,
-                promised_by,
-                older,
+                ref promised_by,
+                ref older,
                 value,
                 source,
-            } => phrase![me, " has promises from "]
-                .and(self.names.list(promised_by))
-                .and(phrase![", a quorum for ", self.names.ballot(*ballot)])
-                .and(self.false_quorum_remark(promised_by, older))
-                .and(self.value_of_ballot(*ballot, *value, *source)),
+            } => {
+                let event = self.promise_quorum(&me, ballot, promised_by, older);
+                tp!(
+                    "{event}. {next}",
+                    next = self.value_of_ballot(ballot, value, source)
+                )
+            }
             ProposerStep::PromiseIgnored { ballot, why } => {
-                let does = " ignores a promise for ";
-                let over = "it already had a quorum";
-                self.ignores(me, does, *ballot, *why, over)
+                let reason = self.why_ignored(why, tp!("it already had a quorum"));
+                tp!(
+                    "{me} ignores a promise for {ballot}: {reason}",
+                    ballot = self.ballot(ballot)
+                )
             }
             ProposerStep::VoteCounted {
                 ballot,
                 from,
                 have,
                 need,
-            } => self.counted(me, "vote", *ballot, *from, (*have, *need)),
+            } => {
+                let (from, ballot) = (self.names.process(from), self.ballot(ballot));
+                tp!("{from}’s vote reaches {me}: {have} of {need} needed for {ballot}")
+            }
             ProposerStep::VoteQuorum {
                 ballot,
                 value,
-                voted_by,
-            } => phrase![me, " knows that ", self.names.value(*value), " is chosen: "]
-                .and(self.names.list(voted_by))
-                .and(phrase![" voted in ", self.names.ballot(*ballot)]),
+                ref voted_by,
+            } => {
+                let (value, voters) = (self.names.value(value), self.names.list(voted_by));
+                tp!(
+                    "{me} knows that {value} is chosen: {voters} voted in {ballot}",
+                    ballot = self.ballot(ballot)
+                )
+            }
             ProposerStep::VoteIgnored { ballot, why } => {
-                let does = " ignores a vote in ";
-                let over = "it already knows which value is chosen";
-                self.ignores(me, does, *ballot, *why, over)
+                let reason = self.why_ignored(why, tp!("it already knows which value is chosen"));
+                tp!(
+                    "{me} ignores a vote in {ballot}: {reason}",
+                    ballot = self.ballot(ballot)
+                )
             }
             ProposerStep::NackNoted {
                 ballot,
                 from,
                 promised,
                 hopeless,
-            } => self.refused(me, *ballot, *from, *promised, *hopeless),
+            } => self.refused(&me, ballot, from, promised, hopeless),
             ProposerStep::NackIgnored { ballot, why } => {
-                let does = " ignores a Nack for ";
-                let over = "it knows that ballot’s value is chosen";
-                self.ignores(me, does, *ballot, *why, over)
+                let reason = self.why_ignored(why, tp!("it knows that ballot’s value is chosen"));
+                tp!(
+                    "{me} ignores a Nack for {ballot}: {reason}",
+                    ballot = self.ballot(ballot)
+                )
             }
         }
     }
 
-    /// Describes a counted promise or vote, and the progress toward a quorum.
-    fn counted(
+    fn promise_counted(
         &self,
-        me: Token,
-        what: &str,
-        ballot: Ballot,
-        from: ProcessId,
+        me: &Token,
+        current: Ballot,
+        promise: Promised,
         (have, need): (u16, u16),
     ) -> Phrase {
-        phrase![
-            self.names.process(from),
-            format!("’s {what} reaches "),
-            me,
-            format!(": {have} of {need} needed for "),
-            self.names.ballot(ballot)
-        ]
-    }
-
-    /// Returns a remark if a promise was for an older ballot, under [`Mutation::StalePromise`].
-    fn older_promise_remark(&self, promise: Promised, ballot: Ballot) -> Phrase {
-        match promise.ballot == ballot {
-            true => Phrase::default(),
-            false => phrase![
-                ", although it was given for ",
-                self.names.ballot(promise.ballot),
-                " (broken rule)"
-            ],
+        let (from, ballot) = (self.names.process(promise.from), self.ballot(current));
+        let mut event = tp!("{from}’s promise reaches {me}: {have} of {need} needed for {ballot}");
+        if promise.ballot != current {
+            event = tp!(
+                "{event}, although it was given for {ballot} (broken rule)",
+                ballot = self.ballot(promise.ballot)
+            );
+        }
+        match promise.vote {
+            Some(vote) => tp!(
+                "{event}. It reports a vote for {vote}",
+                vote = self.names.vote(vote)
+            ),
+            None => event,
         }
     }
 
-    /// Returns a remark if these promises are not a real quorum, because some are for `older` ballots or one was
-    /// counted more than once.
-    fn false_quorum_remark(
+    /// Describes a quorum of promises, which is false if some are for `older` ballots or one was counted twice.
+    fn promise_quorum(
         &self,
+        me: &Token,
+        ballot: Ballot,
         promised_by: &ProcessSet,
         older: &[(ProcessId, Ballot)],
     ) -> Phrase {
+        let (acceptors, ballot) = (self.names.list(promised_by), self.ballot(ballot));
+        let event = tp!("{me} has promises from {acceptors}, a quorum for {ballot}");
         if !self.config.quorums.promises().is_filled_by(promised_by) {
-            return phrase![", although one was counted more than once (broken rule)"];
+            return tp!("{event}, although one was counted more than once (broken rule)");
         }
-        let mut phrase = Phrase::default();
-        for (place, (who, ballot)) in older.iter().enumerate() {
-            let begin = if place == 0 { ", although " } else { ", " };
-            let (who, ballot) = (self.names.process(*who), self.names.ballot(*ballot));
-            phrase = phrase.and(phrase![begin, who, " promised ", ballot]);
+        let promises = older.iter().map(|&(who, ballot)| {
+            tp!(
+                "{who} promised {ballot}",
+                who = self.names.process(who),
+                ballot = self.ballot(ballot)
+            )
+        });
+        match promises.reduce(|list, next| tp!("{list}, {next}")) {
+            Some(promises) => tp!("{event}, although {promises} (broken rule)"),
+            None => event,
         }
-        match older.is_empty() {
-            true => phrase,
-            false => phrase.and(phrase![" (broken rule)"]),
-        }
-    }
-
-    /// Describes the vote that a promise reports, if any.
-    fn reported(&self, vote: Option<Vote>) -> Phrase {
-        vote.map_or_else(Phrase::default, |vote| {
-            phrase![". It reports a vote for "].and(self.names.vote(vote))
-        })
     }
 
     fn refused(
         &self,
-        me: Token,
+        me: &Token,
         ballot: Ballot,
         from: ProcessId,
         promised: Ballot,
         hopeless: bool,
     ) -> Phrase {
-        phrase![
-            me,
-            " hears that ",
+        let (from, ballot, promised) = (
             self.names.process(from),
-            " refuses ",
-            self.names.ballot(ballot),
-            ": it has promised ",
-            self.names.ballot(promised),
-            // Only "probably", because promises and votes that were sent before the refusals may still arrive.
-            if hopeless {
-                ". Too few acceptors remain for a quorum, so a higher ballot is probably needed"
-            } else {
-                ". A quorum is still possible"
-            }
-        ]
+            self.ballot(ballot),
+            self.ballot(promised),
+        );
+        let event = tp!("{me} hears that {from} refuses {ballot}: it has promised {promised}");
+        // Only "probably", because promises and votes that were sent before the refusals may still arrive.
+        match hopeless {
+            true => tp!(
+                "{event}. Too few acceptors remain for a quorum, so a higher ballot is probably needed"
+            ),
+            false => tp!("{event}. A quorum is still possible"),
+        }
     }
 
     fn started(
         &self,
-        me: Token,
+        me: &Token,
         ballot: Ballot,
         own_value: Value,
         abandoned: Option<Ballot>,
     ) -> Phrase {
-        let started = phrase![
-            me,
-            " starts ballot ",
-            self.names.ballot(ballot),
-            " to propose ",
-            self.names.value(own_value),
-            ": it sends ",
-            message(self.names, &Message::Prepare { ballot }),
-            match self.config.prepare_to {
-                PrepareTo::All => " to every acceptor",
-                PrepareTo::Majority => " to just enough acceptors for a quorum",
-            }
-        ];
+        let message = message(self.names, &Message::Prepare { ballot });
+        let (ballot, value) = (self.ballot(ballot), self.names.value(own_value));
+        let event = match self.config.prepare_to {
+            PrepareTo::All => tp!(
+                "{me} starts ballot {ballot} to propose {value}: it sends {message} to every acceptor"
+            ),
+            PrepareTo::Majority => tp!(
+                "{me} starts ballot {ballot} to propose {value}: it sends {message} to just enough acceptors for a quorum"
+            ),
+        };
         match abandoned {
-            None => started,
-            Some(old) => started.and(phrase![", and abandons ", self.names.ballot(old)]),
+            None => event,
+            Some(old) => tp!("{event}, and abandons {ballot}", ballot = self.ballot(old)),
         }
     }
 
     /// Describes the `Accept` that a proposer sends after phase 1, and the reason for its value.
     fn value_of_ballot(&self, ballot: Ballot, value: Value, source: ValueSource) -> Phrase {
-        let accept = Message::Accept { ballot, value };
-        let sends = message(self.names, &accept);
-        let highest_is =
-            |vote| phrase![". The highest vote reported is for "].and(self.names.vote(vote));
+        let message = message(self.names, &Message::Accept { ballot, value });
+        let report = |vote| {
+            tp!(
+                "The highest vote reported is for {vote}",
+                vote = self.names.vote(vote)
+            )
+        };
         match source {
-            ValueSource::Own => phrase![". No vote was reported, so it is free to send ", sends],
+            ValueSource::Own => tp!("No vote was reported, so it is free to send {message}"),
+            ValueSource::Adopted { vote, instead_of } if instead_of == value => {
+                tp!("{report}, so it must send {message}", report = report(vote))
+            }
             ValueSource::Adopted { vote, instead_of } => {
-                let must = highest_is(vote).and(phrase![", so it must send ", sends]);
-                // Leave out "instead of" if the adopted value is also the proposer's own.
-                if instead_of == value {
-                    must
-                } else {
-                    must.and(phrase![" instead of ", self.names.value(instead_of)])
-                }
+                let (report, value) = (report(vote), self.names.value(instead_of));
+                tp!("{report}, so it must send {message} instead of {value}")
             }
             // The proposer ignored the reported vote, but that vote is for its own value anyway, so do not mention the
             // broken rule.
-            ValueSource::Insisted { highest } if highest.value == value => {
-                highest_is(highest).and(phrase![", which is also its own value: it sends ", sends])
+            ValueSource::Insisted { highest } if highest.value == value => tp!(
+                "{report}, which is also its own value: it sends {message}",
+                report = report(highest)
+            ),
+            ValueSource::Insisted { highest } => tp!(
+                "{report}, but it sends {message} (broken rule)",
+                report = report(highest)
+            ),
+            ValueSource::Misled { vote, highest } => {
+                let (report, vote) = (report(highest), self.names.vote(vote));
+                tp!("{report}, but it adopts {vote} and sends {message} (broken rule)")
             }
-            ValueSource::Insisted { highest } => {
-                highest_is(highest).and(phrase![", but it sends ", sends, " (broken rule)"])
-            }
-            ValueSource::Misled { vote, highest } => highest_is(highest)
-                .and(phrase![", but it adopts "])
-                .and(self.names.vote(vote))
-                .and(phrase![" and sends ", sends, " (broken rule)"]),
         }
     }
 
-    /// Returns whether a crash erases a proposer's last round, so that it can reuse a ballot.
-    fn forgets(&self) -> bool {
-        self.config.mutations.has(Mutation::ForgetfulProposer)
-    }
-
-    /// Describes an ignored message and the reason. `over` is the reason to give if the message came too late.
-    fn ignores(
-        &self,
-        me: Token,
-        does: &'static str,
-        ballot: Ballot,
-        why: Ignored,
-        over: &'static str,
-    ) -> Phrase {
-        let ignores = phrase![me, does, self.names.ballot(ballot), ": "];
-        ignores.and(match why {
+    /// Says why a proposer ignores a message. `too_late` is the reason to give if its phase is over.
+    fn why_ignored(&self, why: Ignored, too_late: Phrase) -> Phrase {
+        let forgets = self.config.mutations.has(Mutation::ForgetfulProposer);
+        match why {
             Ignored::OtherBallot {
                 current: Some(current),
-            } => phrase!["it has moved on to ", self.names.ballot(current)],
-            Ignored::OtherBallot { current: None } => {
-                phrase!["it has no active ballot"]
-            }
-            Ignored::Repeated => phrase!["it has already counted that acceptor"],
+            } => tp!("it has moved on to {ballot}", ballot = self.ballot(current)),
+            Ignored::OtherBallot { current: None } => tp!("it has no active ballot"),
+            Ignored::Repeated => tp!("it has already counted that acceptor"),
             // The `Accept` may be this proposer's own, from before it crashed and reused the ballot, so do not
             // attribute it to another proposer.
-            Ignored::PhaseToCome | Ignored::OtherValue if self.forgets() => {
-                phrase!["it does not remember sending that Accept"]
+            Ignored::PhaseToCome | Ignored::OtherValue if forgets => {
+                tp!("it does not remember sending that Accept")
             }
-            Ignored::PhaseToCome => {
-                phrase!["another proposer sent that Accept"]
-            }
-            Ignored::PhaseOver => phrase![over],
-            Ignored::NotAnAcceptor => phrase!["the sender is not an acceptor"],
-            Ignored::OtherValue => {
-                phrase!["it is for another proposer’s value in the same ballot"]
-            }
-        })
+            Ignored::PhaseToCome => tp!("another proposer sent that Accept"),
+            Ignored::PhaseOver => too_late,
+            Ignored::NotAnAcceptor => tp!("the sender is not an acceptor"),
+            Ignored::OtherValue => tp!("it is for another proposer’s value in the same ballot"),
+        }
     }
 
-    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, process: ProcessId, step: &AcceptorStep) -> Phrase {
         let me = self.names.process(process);
-        match step {
+        match *step {
             AcceptorStep::Promised {
                 ballot,
                 before,
                 report,
             } => {
-                let promises = phrase![me, " promises ", self.names.ballot(*ballot)];
                 let reason = match before {
-                    None => self.holds_no("earlier promise"),
-                    Some(before) => phrase![": higher than ", self.names.ballot(*before)],
+                    Some(before) => tp!("higher than {ballot}", ballot = self.ballot(before)),
+                    None if self.forgets_promises() => tp!("it remembers no earlier promise"),
+                    None => tp!("it has no earlier promise"),
                 };
-                promises.and(reason).and(self.report(*report))
+                self.with_report(
+                    tp!(
+                        "{me} promises {ballot}: {reason}",
+                        ballot = self.ballot(ballot)
+                    ),
+                    report,
+                )
             }
             AcceptorStep::PromisedAgain {
                 ballot,
                 promised,
                 report,
             } => {
-                let answers = phrase![me, " answers the Prepare for ", self.names.ballot(*ballot)];
-                let why = match ballot == promised {
-                    true => phrase![", which it has already promised"],
-                    false => phrase![", and keeps its promise for ", self.names.ballot(*promised)],
+                let event = match (
+                    ballot == promised,
+                    self.ballot(ballot),
+                    self.ballot(promised),
+                ) {
+                    (true, ballot, _) => {
+                        tp!("{me} answers the Prepare for {ballot}, which it has already promised")
+                    }
+                    (_, ballot, promised) => tp!(
+                        "{me} answers the Prepare for {ballot}, and keeps its promise for {promised}"
+                    ),
                 };
-                answers.and(why).and(self.report(*report))
+                self.with_report(event, report)
             }
-            AcceptorStep::AlreadyPromised { ballot } => phrase![
-                me,
-                " does nothing: it has already promised ",
-                self.names.ballot(*ballot)
-            ],
-            AcceptorStep::PrepareRefused { ballot, promised } => phrase![
-                me,
-                " refuses ",
-                message(self.names, &Message::Prepare { ballot: *ballot }),
-                ": it has promised ",
-                self.names.ballot(*promised)
-            ],
+            AcceptorStep::AlreadyPromised { ballot } => tp!(
+                "{me} does nothing: it has already promised {ballot}",
+                ballot = self.ballot(ballot)
+            ),
+            AcceptorStep::PrepareRefused { ballot, promised } => {
+                let message = message(self.names, &Message::Prepare { ballot });
+                tp!(
+                    "{me} refuses {message}: it has promised {promised}",
+                    promised = self.ballot(promised)
+                )
+            }
             AcceptorStep::Voted {
                 vote,
                 before,
                 promised,
                 kept,
-            } => {
-                let votes = phrase![me, " votes for "].and(self.names.vote(*vote));
-                let votes = votes.and(self.why_it_may_vote(vote.ballot, *before));
-                match kept {
-                    None if *promised < Some(vote.ballot) => {
-                        votes.and(phrase![". The vote does not raise its promise"])
-                    }
-                    None => votes,
-                    Some(kept) => votes
-                        .and(phrase![". It keeps its vote for "])
-                        .and(self.names.vote(*kept)),
+            } => match (self.voted(&me, vote, before), kept) {
+                (event, None) if promised < Some(vote.ballot) => {
+                    tp!("{event}. The vote does not raise its promise")
                 }
+                (event, None) => event,
+                (event, Some(kept)) => tp!(
+                    "{event}. It keeps its vote for {vote}",
+                    vote = self.names.vote(kept)
+                ),
+            },
+            AcceptorStep::VotedAgain { vote } => tp!(
+                "{me} repeats its vote for {vote}",
+                vote = self.names.vote(vote)
+            ),
+            AcceptorStep::AcceptRefused { ballot, promised } => {
+                let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
+                tp!("{me} refuses to vote in ballot {ballot}: it has promised {promised}")
             }
-            AcceptorStep::VotedAgain { vote } => {
-                phrase![me, " repeats its vote for "].and(self.names.vote(*vote))
+            AcceptorStep::NotPromised { ballot, .. } => {
+                let ballot = self.ballot(ballot);
+                tp!("{me} does not vote in ballot {ballot}, which it has not promised")
             }
-            AcceptorStep::AcceptRefused { ballot, promised } => phrase![
-                me,
-                " refuses to vote in ballot ",
-                self.names.ballot(*ballot),
-                ": it has promised ",
-                self.names.ballot(*promised)
-            ],
-            AcceptorStep::NotPromised { ballot, .. } => phrase![
-                me,
-                " does not vote in ballot ",
-                self.names.ballot(*ballot),
-                ", which it has not promised"
-            ],
-            AcceptorStep::HasVoted { ballot, vote } => phrase![
-                me,
-                " does not vote in ballot ",
-                self.names.ballot(*ballot),
-                ": it has voted for "
-            ]
-            .and(self.names.vote(*vote)),
+            AcceptorStep::HasVoted { ballot, vote } => {
+                let (ballot, vote) = (self.ballot(ballot), self.names.vote(vote));
+                tp!("{me} does not vote in ballot {ballot}: it has voted for {vote}")
+            }
         }
     }
 
-    /// Describes what a promise reports about the acceptor's vote, if it has voted.
-    fn report(&self, Report { vote, instead_of }: Report) -> Phrase {
-        match (vote, instead_of) {
-            (None, None) => Phrase::default(),
-            (None, Some(_)) => phrase![". It does not report its vote (broken rule)"],
-            (Some(vote), None) => phrase![". It reports its vote for "].and(self.names.vote(vote)),
-            (Some(vote), Some(cast)) => phrase![". It reports a vote for "]
-                .and(self.names.vote(vote))
-                .and(phrase![
-                    ", which it cast in ",
-                    self.names.ballot(cast.ballot),
-                    " (broken rule)"
-                ]),
+    /// Adds what a promise reports about the acceptor's vote, if it has voted.
+    fn with_report(&self, event: Phrase, Report { vote, instead_of }: Report) -> Phrase {
+        match (vote.map(|it| self.names.vote(it)), instead_of) {
+            (None, None) => event,
+            (None, Some(_)) => tp!("{event}. It does not report its vote (broken rule)"),
+            (Some(vote), None) => tp!("{event}. It reports its vote for {vote}"),
+            (Some(vote), Some(cast)) => {
+                let ballot = self.ballot(cast.ballot);
+                tp!(
+                    "{event}. It reports a vote for {vote}, which it cast in {ballot} (broken rule)"
+                )
+            }
         }
     }
 
-    /// Returns a clause such as ": it has no promise". If crashes can erase promises, it says "remembers no" instead.
-    fn holds_no(&self, promise: &'static str) -> Phrase {
-        match self.config.mutations.amnesia().promise {
-            true => phrase![": it remembers no ", promise],
-            false => phrase![": it has no ", promise],
-        }
+    fn forgets_promises(&self) -> bool {
+        self.config.mutations.amnesia().promise
     }
 
-    /// Explains why an acceptor whose promise was `before` votes in a ballot.
-    fn why_it_may_vote(&self, ballot: Ballot, before: Option<Ballot>) -> Phrase {
-        let Some(before) = before else {
-            return self.holds_no("promise");
+    /// Explains why an acceptor whose promise was `before` casts a vote.
+    fn voted(&self, me: &Token, cast: Vote, before: Option<Ballot>) -> Phrase {
+        let vote = self.names.vote(cast);
+        let reason = match before.map(|it| (it.cmp(&cast.ballot), self.ballot(it))) {
+            None if self.forgets_promises() => tp!("it remembers no promise"),
+            None => tp!("it has no promise"),
+            Some((Ordering::Equal, _)) if self.forgets_promises() => {
+                tp!("it remembers no higher promise")
+            }
+            Some((Ordering::Equal, _)) => tp!("it has no higher promise"),
+            Some((Ordering::Less, promised)) => tp!("higher than {promised}, its last promise"),
+            Some((Ordering::Greater, promised)) => {
+                return tp!(
+                    "{me} votes for {vote} although it has promised {promised} (broken rule)"
+                );
+            }
         };
-        let promised = self.names.ballot(before);
-        match before.cmp(&ballot) {
-            Ordering::Equal => self.holds_no("higher promise"),
-            Ordering::Less => phrase![": higher than ", promised, ", its last promise"],
-            Ordering::Greater => phrase![" although it has promised ", promised, " (broken rule)"],
-        }
+        tp!("{me} votes for {vote}: {reason}")
     }
 
     fn learner(&self, process: ProcessId, step: &LearnerStep) -> Phrase {
         let me = self.names.process(process);
-        match step {
+        let (cast, reason) = match *step {
             LearnerStep::Counted {
                 vote,
                 from,
                 have,
                 need,
-            } => self.vote_counted(me, *vote, *from, (*have, *need)),
+            } => {
+                let (from, vote) = (self.names.process(from), self.names.vote(vote));
+                return match self.adds_ballots() {
+                    true => tp!(
+                        "{from}’s vote for {vote} reaches {me}: {have} of {need} needed across all ballots"
+                    ),
+                    false => tp!("{from}’s vote for {vote} reaches {me}: {have} of {need} needed"),
+                };
+            }
             LearnerStep::Learned {
                 vote,
-                voted_by,
-                elsewhere,
-            } => phrase![me, " learns ", self.names.value(vote.value), ": "]
-                .and(self.voters(*vote, voted_by, elsewhere)),
-            LearnerStep::Confirmed { vote } => phrase![
-                me,
-                " hears that ballot ",
-                self.names.ballot(vote.ballot),
-                " also chose ",
-                self.names.value(vote.value),
-                ", which it has already learned"
-            ],
+                ref voted_by,
+                ref elsewhere,
+            } => {
+                let reason = self.voters(vote, voted_by, elsewhere);
+                return tp!(
+                    "{me} learns {value}: {reason}",
+                    value = self.names.value(vote.value)
+                );
+            }
+            LearnerStep::Confirmed { vote } => {
+                let (ballot, value) = (self.ballot(vote.ballot), self.names.value(vote.value));
+                return tp!(
+                    "{me} hears that ballot {ballot} also chose {value}, which it has already learned"
+                );
+            }
             LearnerStep::Contradicted {
                 vote,
-                voted_by,
-                elsewhere,
+                ref voted_by,
+                ref elsewhere,
                 learned,
             } => {
-                let value = self.names.value(vote.value);
-                let learned = self.names.value(learned.value);
-                phrase![me, " has a quorum of votes for ", value, ": "]
-                    .and(self.voters(*vote, voted_by, elsewhere))
-                    .and(phrase![". But it had already learned ", learned])
+                let (value, learned) = (
+                    self.names.value(vote.value),
+                    self.names.value(learned.value),
+                );
+                let reason = self.voters(vote, voted_by, elsewhere);
+                return tp!(
+                    "{me} has a quorum of votes for {value}: {reason}. But it had already learned {learned}"
+                );
             }
             LearnerStep::Unneeded {
                 vote,
                 repeated,
                 counted_in,
-            } => {
-                let ballot = self.names.ballot(vote.ballot);
-                phrase![me, " ignores a vote in ", ballot]
-                    .and(self.why_unneeded(*repeated, *counted_in))
-            }
-            LearnerStep::NotAnAcceptor { vote } => phrase![
-                me,
-                " ignores a vote in ",
-                self.names.ballot(vote.ballot),
-                ": the sender is not an acceptor"
-            ],
-        }
+            } => (vote, self.why_unneeded(repeated, counted_in)),
+            LearnerStep::NotAnAcceptor { vote } => (vote, tp!("the sender is not an acceptor")),
+        };
+        tp!(
+            "{me} ignores a vote in {ballot}: {reason}",
+            ballot = self.ballot(cast.ballot)
+        )
     }
 
     fn adds_ballots(&self) -> bool {
         self.config.mutations.has(Mutation::LearnerAddsBallots)
     }
 
-    /// Describes a vote that a learner has counted without reaching a quorum.
-    fn vote_counted(
-        &self,
-        me: Token,
-        vote: Vote,
-        from: ProcessId,
-        (have, need): (u16, u16),
-    ) -> Phrase {
-        let reaches = phrase![self.names.process(from), "’s vote for "]
-            .and(self.names.vote(vote))
-            .and(phrase![
-                " reaches ",
-                me,
-                format!(": {have} of {need} needed")
-            ]);
-        match self.adds_ballots() {
-            true => reaches.and(phrase![" across all ballots"]),
-            false => reaches,
-        }
-    }
-
     fn why_unneeded(&self, repeated: bool, counted_in: Option<Ballot>) -> Phrase {
         match counted_in {
-            Some(counted) => phrase![
-                ": it has already counted that acceptor, in ",
-                self.names.ballot(counted)
-            ],
-            None if repeated => phrase![": it has already counted that acceptor"],
-            None if self.adds_ballots() => phrase![": it already had a quorum for that value"],
-            None => phrase![": it already had a quorum"],
+            Some(counted) => tp!(
+                "it has already counted that acceptor, in {ballot}",
+                ballot = self.ballot(counted)
+            ),
+            None if repeated => tp!("it has already counted that acceptor"),
+            None if self.adds_ballots() => tp!("it already had a quorum for that value"),
+            None => tp!("it already had a quorum"),
         }
     }
 
@@ -525,34 +503,22 @@ impl Sentences<'_> {
     ) -> Phrase {
         // Without a broken rule, all votes are from one ballot.
         if elsewhere.is_empty() {
-            let ballot = self.names.ballot(vote.ballot);
-            return self
+            let (voters, ballot) = (self.names.list(voted_by), self.ballot(vote.ballot));
+            return tp!("{voters} voted in ballot {ballot}");
+        }
+        let of = |id| ballot_of(id, vote.ballot, elsewhere);
+        let (mut votes, mut last) = (Phrase::default(), None);
+        // The lowest ballot comes first.
+        while let Some(next) = voted_by.iter().map(of).filter(|&it| Some(it) > last).min() {
+            let voters = self
                 .names
-                .list(voted_by)
-                .and(phrase![" voted in ballot ", ballot]);
-        }
-        let mut phrase = Phrase::default();
-        let mut cast = " voted in ";
-        let mut last = None;
-        loop {
-            // The next ballot, lowest first.
-            let ballots = voted_by
-                .iter()
-                .map(|id| ballot_of(id, vote.ballot, elsewhere));
-            let Some(next) = ballots.filter(|&ballot| Some(ballot) > last).min() else {
-                break;
+                .list(&voted_by.iter().filter(|&id| of(id) == next).collect());
+            let ballot = self.ballot(next);
+            votes = match last.replace(next) {
+                None => tp!("{voters} voted in {ballot}"),
+                Some(_) => tp!("{votes}, {voters} in {ballot}"),
             };
-            let voters = voted_by.iter();
-            let voters = voters.filter(|&id| ballot_of(id, vote.ballot, elsewhere) == next);
-            if last.is_some() {
-                phrase.0.push(", ".into());
-            }
-            phrase = phrase.and(self.names.list(&voters.collect()));
-            phrase.0.extend([cast.into(), self.names.ballot(next)]);
-            (cast, last) = (" in ", Some(next));
         }
-        let broken = ", which are different ballots (broken rule)";
-        phrase.0.push(broken.into());
-        phrase
+        tp!("{votes}, which are different ballots (broken rule)")
     }
 }

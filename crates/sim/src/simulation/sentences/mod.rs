@@ -1,4 +1,4 @@
-//! Describes each event of a run in one English sentence, including its reason.
+//! Describes each event of a run in one sentence, including its reason.
 //!
 //! A sentence is a [`Phrase`], a list of tokens, so that the web page can color a ballot while a terminal prints plain
 //! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
@@ -9,12 +9,13 @@
 mod faults;
 mod names;
 
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Vote, phrase};
-use crate::protocol::{Invariant, Protocol, Unfinished};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, ProcessId, ProcessSet, Vote, tp};
+use crate::protocol::{Protocol, Unfinished};
 
-use super::{Command, Envelope, Fact, Millis};
+use super::{Envelope, Fact, LossReason};
 
-use faults::{delay_changed, lost, network_changed};
+use faults::{network_changed, range};
 
 pub use faults::refusal;
 pub use names::{Names, shorten_value};
@@ -23,17 +24,27 @@ impl<P: Protocol> Names<'_, P> {
     /// Describes an event in a sentence.
     pub fn fact(&self, fact: &Fact<P>) -> Phrase {
         match fact {
-            Fact::Sent(envelope) => self.sent(envelope),
-            Fact::Delivered(envelope) => self.delivered(envelope),
-            Fact::Lost { envelope, why } => self.travels(envelope).and(phrase![lost(*why)]),
-            Fact::Duplicated {
-                envelope, by_hand, ..
-            } => self.duplicated(envelope, *by_hand),
-            Fact::Held { envelope } => self.travels(envelope).and(phrase![" is held"]),
-            Fact::Released { envelope } => self.released(envelope),
-            Fact::Delayed { envelope, by } => self
-                .travels(envelope)
-                .and(phrase![format!(" is delayed by {by} ms")]),
+            Fact::Sent(it) => {
+                let (message, from, to) = (
+                    self.message(&it.message),
+                    self.process(it.from),
+                    self.process(it.to),
+                );
+                tp!("{from} sends {message} to {to}")
+            }
+            Fact::Delivered(it) => {
+                let (message, from, to) = (
+                    self.message(&it.message),
+                    self.process(it.from),
+                    self.process(it.to),
+                );
+                tp!("{message} from {from} reaches {to}")
+            }
+            Fact::Lost { envelope, .. }
+            | Fact::Duplicated { envelope, .. }
+            | Fact::Held { envelope }
+            | Fact::Released { envelope }
+            | Fact::Delayed { envelope, .. } => self.fate(envelope, fact),
             Fact::Step { process, step } => {
                 P::describe(self, self.cluster.config(), *process, step)
             }
@@ -52,129 +63,100 @@ impl<P: Protocol> Names<'_, P> {
                 process,
                 ballot,
                 until,
-            } => self.backs_off(*process, *ballot, *until),
+            } => {
+                let (me, ballot) = (self.process(*process), self.ballot(*ballot));
+                tp!(
+                    "{me} no longer expects a quorum for ballot {ballot}: without one, it tries a higher ballot at {until} ms"
+                )
+            }
             Fact::Crashed {
                 process,
                 lost,
                 stored,
             } => self.crashed(*process, *lost, stored),
             Fact::Restarted { process, stored } => self.restarted(*process, stored),
-            Fact::Joined { process } => {
-                phrase![self.process(*process), " joins ", self.roles(*process)]
-            }
-            Fact::Reconfigured { from, members } => {
-                phrase![format!("From slot {from} on, the configuration is ")]
-                    .and(self.list(members))
-            }
-            Fact::ClockChanged { process, speed } => {
-                phrase![
-                    self.process(*process),
-                    format!("’s clock runs at {speed}% speed from now on")
-                ]
-            }
+            Fact::Joined { process } => tp!(
+                "{me} joins as {role}",
+                me = self.process(*process),
+                role = self.roles(*process)
+            ),
+            Fact::Reconfigured { from, members } => tp!(
+                "From slot {from} on, the configuration is {members}",
+                members = self.list(members)
+            ),
+            Fact::ClockChanged { process, speed } => tp!(
+                "{me}’s clock runs at {speed}% speed from now on",
+                me = self.process(*process)
+            ),
             Fact::Cancelled { command, .. } => self.cancelled(command),
-            Fact::Cut { link } => self.of_link(*link, " is cut"),
-            Fact::Healed { link: Some(link) } => self.of_link(*link, " is healed"),
-            Fact::Healed { link: None } => phrase!["All links are healed"],
+            Fact::Cut { link } => tp!("The link {link} is cut", link = self.link(*link)),
+            Fact::Healed { link: Some(link) } => {
+                tp!("The link {link} is healed", link = self.link(*link))
+            }
+            Fact::Healed { link: None } => tp!("All links are healed"),
             Fact::Partitioned { groups } => self.partitioned(groups),
-            Fact::AllHeld => phrase!["All messages are held from now on"],
-            Fact::AllReleased => phrase!["All messages are released"],
+            Fact::AllHeld => tp!("All messages are held from now on"),
+            Fact::AllReleased => tp!("All messages are released"),
             Fact::NetworkChanged { network } => network_changed(network),
-            Fact::LinkChanged { link, delay } => self.of_link(*link, delay_changed(*delay)),
-            Fact::Waits { command } => self.waits(command),
+            Fact::LinkChanged { link, delay } => match (self.link(*link), delay.map(range)) {
+                (link, Some(delay)) => tp!("The link {link} takes {delay} from now on"),
+                (link, None) => tp!("The link {link} has the default delay again"),
+            },
+            Fact::Waits { command } => tp!(
+                "Scheduled: {action} once it is sent",
+                action = self.command(command)
+            ),
             Fact::Refused { command, why } => self.refused(command, *why),
-            Fact::Violated { invariant } => violated(*invariant),
+            Fact::Violated { invariant } => {
+                let (name, violation) = (translate(invariant.name()), invariant.violation());
+                tp!("Invariant violated: {name}. {violation}")
+            }
         }
     }
-}
 
-/// Sentences about messages.
-impl<P: Protocol> Names<'_, P> {
-    fn sent(&self, envelope: &Envelope<P::Message>) -> Phrase {
-        phrase![
-            self.process(envelope.from),
-            " sends ",
-            self.message(&envelope.message),
-            " to ",
-            self.process(envelope.to),
-        ]
+    /// Describes what the network does to a message.
+    fn fate(&self, envelope: &Envelope<P::Message>, fact: &Fact<P>) -> Phrase {
+        let message = self.travels(envelope);
+        match *fact {
+            Fact::Lost { why, .. } => match why {
+                LossReason::ReceiverDown => tp!("{message} is lost: the receiver is down"),
+                LossReason::CutWhenSent => tp!("{message} is lost: the link is cut"),
+                LossReason::CutOnTheWay => {
+                    tp!("{message} is lost: the link was cut before it arrived")
+                }
+                LossReason::Chance => tp!("{message} is lost by the network"),
+                LossReason::ByHand => tp!("{message} is dropped"),
+            },
+            Fact::Duplicated { by_hand: true, .. } => tp!("{message} is duplicated"),
+            Fact::Duplicated { .. } => tp!("{message} is duplicated by the network"),
+            Fact::Released { .. } => tp!(
+                "{message} is released and arrives in {delay} ms",
+                delay = envelope.arrives.since(envelope.since)
+            ),
+            Fact::Delayed { by: delay, .. } => tp!("{message} is delayed by {delay} ms"),
+            _ => tp!("{message} is held"),
+        }
     }
 
-    fn delivered(&self, envelope: &Envelope<P::Message>) -> Phrase {
-        phrase![
-            self.message(&envelope.message),
-            " from ",
-            self.process(envelope.from),
-            " reaches ",
-            self.process(envelope.to),
-        ]
-    }
-
-    fn duplicated(&self, envelope: &Envelope<P::Message>, by_command: bool) -> Phrase {
-        self.travels(envelope).and(phrase![if by_command {
-            " is duplicated"
-        } else {
-            " is duplicated by the network"
-        }])
-    }
-
-    fn released(&self, envelope: &Envelope<P::Message>) -> Phrase {
-        self.travels(envelope).and(phrase![format!(
-            " is released and arrives in {} ms",
-            envelope.arrives.since(envelope.since)
-        )])
-    }
-
-    fn waits(&self, command: &Command) -> Phrase {
-        phrase!["Scheduled: "]
-            .and(self.command(command))
-            .and(phrase![" once it is sent"])
-    }
-}
-
-/// Sentences about timeouts and chosen values.
-impl<P: Protocol> Names<'_, P> {
     fn timed_out(&self, process: ProcessId, left: Unfinished, by_command: bool) -> Phrase {
         let me = self.process(process);
-        let ballot = match left {
-            Unfinished::Ballot(ballot) => ballot,
-            Unfinished::Leader if by_command => {
-                return phrase![me, " stops waiting for a leader"];
-            }
-            Unfinished::Leader => return phrase![me, " times out waiting for a leader"],
-            Unfinished::Heartbeat => return phrase![me, " is due to send a heartbeat"],
-            Unfinished::Command(command) => {
-                let gives_up = match by_command {
-                    true => " stops waiting for a reply to ",
-                    false => " times out waiting for a reply to ",
-                };
-                return phrase![me, gives_up, self.value(command), " and retries"];
-            }
-        };
-        match by_command {
-            true => phrase![
-                me,
-                " abandons ballot ",
-                self.ballot(ballot),
-                " early and tries a higher one"
-            ],
-            false => phrase![
-                "Ballot ",
-                self.ballot(ballot),
-                " times out: ",
-                me,
-                " tries a higher one"
-            ],
+        match left {
+            Unfinished::Ballot(ballot) => match self.ballot(ballot) {
+                ballot if by_command => {
+                    tp!("{me} abandons ballot {ballot} early and tries a higher one")
+                }
+                ballot => tp!("Ballot {ballot} times out: {me} tries a higher one"),
+            },
+            Unfinished::Leader if by_command => tp!("{me} stops waiting for a leader"),
+            Unfinished::Leader => tp!("{me} times out waiting for a leader"),
+            Unfinished::Heartbeat => tp!("{me} is due to send a heartbeat"),
+            Unfinished::Command(command) => match self.value(command) {
+                command if by_command => {
+                    tp!("{me} stops waiting for a reply to {command} and retries")
+                }
+                command => tp!("{me} times out waiting for a reply to {command} and retries"),
+            },
         }
-    }
-
-    fn backs_off(&self, process: ProcessId, ballot: Ballot, until: Millis) -> Phrase {
-        phrase![
-            self.process(process),
-            " no longer expects a quorum for ballot ",
-            self.ballot(ballot),
-            format!(": without one, it tries a higher ballot at {until} ms")
-        ]
     }
 
     fn chosen(
@@ -185,43 +167,33 @@ impl<P: Protocol> Names<'_, P> {
         before: Option<Vote>,
     ) -> Phrase {
         // The number of acceptors can differ from slot to slot, if the membership can change.
-        let voters = self
+        let quorums = self
             .built_in
             .map(|cluster| cluster.voters_in(slot.unwrap_or(1), vote.ballot));
-        let of = voters.unwrap_or(self.cluster.quorums()).acceptors().len();
-        let slot = slot
-            .map(|slot| format!(" for slot {slot}"))
-            .unwrap_or_default();
-        let voted = format!(", {} of {of}, voted ", voted_by.len());
-        let evidence = self.list(voted_by).and(match vote.ballot.is_none() {
-            true => phrase![voted, "for it"],
-            false => phrase![voted, "in ballot ", self.ballot(vote.ballot)],
-        });
+        let all = quorums.unwrap_or(self.cluster.quorums()).acceptors().len();
+        let (voters, have) = (self.list(voted_by), voted_by.len());
+        let reason = match vote.ballot.is_none() {
+            true => tp!("{voters}, {have} of {all}, voted for it"),
+            false => tp!(
+                "{voters}, {have} of {all}, voted in ballot {ballot}",
+                ballot = self.ballot(vote.ballot)
+            ),
+        };
         let value = self.value(vote.value);
-        match before {
-            None => phrase![value, " is chosen", slot, ": "].and(evidence),
-            Some(before) if before.value == vote.value => {
-                phrase![value, " is chosen again", slot, ", as it must be: "].and(evidence)
+        let other = before.filter(|it| it.value != vote.value);
+        match (other.map(|it| self.value(it.value)), before, slot) {
+            (Some(other), _, None) => {
+                tp!("Two values are chosen! {other} earlier, and now {value}: {reason}")
             }
-            Some(before) => phrase![
-                "Two values are chosen",
-                slot,
-                "! ",
-                self.value(before.value),
-                " earlier, and now ",
-                value,
-                ": "
-            ]
-            .and(evidence),
+            (Some(other), _, Some(slot)) => tp!(
+                "Two values are chosen for slot {slot}! {other} earlier, and now {value}: {reason}"
+            ),
+            (_, None, None) => tp!("{value} is chosen: {reason}"),
+            (_, None, Some(slot)) => tp!("{value} is chosen for slot {slot}: {reason}"),
+            (_, _, None) => tp!("{value} is chosen again, as it must be: {reason}"),
+            (_, _, Some(slot)) => {
+                tp!("{value} is chosen again for slot {slot}, as it must be: {reason}")
+            }
         }
     }
-}
-
-fn violated(invariant: Invariant) -> Phrase {
-    phrase![
-        "Invariant violated: ",
-        invariant.name(),
-        ". ",
-        invariant.violation()
-    ]
 }

@@ -4,8 +4,9 @@
 
 use std::sync::Arc;
 
+use crate::base::i18n::{list, translate};
 use crate::base::{
-    Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, phrase, shorten, shorten_name,
+    Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, shorten, shorten_name, t, tp,
 };
 use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
@@ -91,14 +92,13 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);
-        let remark = match is_repeat && !Any::is_local_read(cluster.config(), cluster.text(command))
-        {
-            true => ", from its earlier execution",
-            false => "",
-        };
-        results
-            .all(|other| other == result)
-            .then(|| result.map_or("nothing".into(), |number| number.to_string()) + remark)
+        let is_repeat = is_repeat && !Any::is_local_read(cluster.config(), cluster.text(command));
+        results.all(|other| other == result).then(|| {
+            match result.map_or(t!("nothing").into(), |number| number.to_string()) {
+                result if is_repeat => t!("{result}, from its earlier execution"),
+                result => result,
+            }
+        })
     }
 }
 
@@ -221,14 +221,15 @@ impl<'a, P: Protocol> Names<'a, P> {
             .map_or_else(|| self.kind(kind).into(), |_| kind.title())
     }
 
-    /// Describes the roles with which a process joins, such as "as a server".
+    /// Describes the roles with which a process joins, such as "a server".
     pub(super) fn roles(&self, id: ProcessId) -> String {
         let spec = self.setup.processes.get(usize::from(id.0));
-        let roles: Vec<&str> = spec.map_or_else(Vec::new, |spec| spec.roles.names().collect());
+        let roles = spec.iter().flat_map(|spec| spec.roles.names());
+        let roles = Vec::from_iter(roles.map(|name| translate(name).into()));
         match roles.len() {
             // A server is a proposer, an acceptor and a learner.
-            3 => "as a server".into(),
-            _ => format!("as {}", roles.join(" and ")),
+            3 => t!("a server").into(),
+            _ => list(roles),
         }
     }
 
@@ -239,13 +240,11 @@ impl<'a, P: Protocol> Names<'a, P> {
 
     /// Describes a message with its sender and receiver, such as "Prepare(1.P) from P to A".
     pub fn travels(&self, envelope: &Envelope<P::Message>) -> Phrase {
-        phrase![
-            self.message(&envelope.message),
-            " from ",
-            self.process(envelope.from),
-            " to ",
-            self.process(envelope.to)
-        ]
+        let (from, to) = (self.process(envelope.from), self.process(envelope.to));
+        tp!(
+            "{message} from {from} to {to}",
+            message = self.message(&envelope.message)
+        )
     }
 }
 

@@ -1,9 +1,9 @@
-//! Describes each lease step in an English sentence, and as a protocol-independent summary.
+//! Describes each lease step in a sentence, and as a protocol-independent summary.
 //!
 //! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
 //! to serve no other leader for a fixed time. A *step* records what one handler did, and why.
 
-use crate::base::{Phrase, Token, Vocabulary, phrase};
+use crate::base::{Phrase, Token, Vocabulary, tp};
 use crate::protocol::StepSummary;
 
 use super::LeaseStep;
@@ -11,62 +11,45 @@ use super::LeaseStep;
 impl LeaseStep {
     /// Describes the step in a sentence whose subject is `me`.
     pub(in super::super) fn describe(&self, names: &dyn Vocabulary, me: Token) -> Phrase {
-        let (verb, object, why): (_, Token, String) = match *self {
-            LeaseStep::Asked { ballot, .. } => (
-                " sends a heartbeat and asks for a lease as leader of ",
-                names.ballot(ballot),
-                String::new(),
+        match *self {
+            LeaseStep::Asked { ballot, .. } => tp!(
+                "{me} sends a heartbeat and asks for a lease as leader of {ballot}",
+                ballot = names.ballot(ballot)
             ),
-            LeaseStep::Granted { ballot, is_new, .. } => (
-                if is_new {
-                    " grants a lease to "
-                } else {
-                    " renews its grant to "
-                },
-                names.process(ballot.proposer),
-                String::new(),
+            LeaseStep::Granted { ballot, is_new, .. } => match names.process(ballot.proposer) {
+                leader if is_new => tp!("{me} grants a lease to {leader}"),
+                leader => tp!("{me} renews its grant to {leader}"),
+            },
+            LeaseStep::Withheld { ballot } => tp!(
+                "{me} grants no lease for {ballot}: it has promised a higher ballot",
+                ballot = names.ballot(ballot)
             ),
-            LeaseStep::Withheld { ballot } => (
-                " grants no lease for ",
-                names.ballot(ballot),
-                ": it has promised a higher ballot".into(),
-            ),
-            LeaseStep::Counted {
-                ballot,
-                acquired: Some(left),
-            } => (
-                " has grants from a quorum for ",
-                names.ballot(ballot),
-                format!(": its lease lasts {left} ms more"),
-            ),
-            LeaseStep::Counted { ballot, .. } => (
-                " receives a grant for ",
-                names.ballot(ballot),
-                String::new(),
-            ),
+            LeaseStep::Counted { ballot, acquired } => match (names.ballot(ballot), acquired) {
+                (ballot, Some(left)) => tp!(
+                    "{me} has grants from a quorum for {ballot}: its lease lasts {left} ms more"
+                ),
+                (ballot, None) => tp!("{me} receives a grant for {ballot}"),
+            },
             LeaseStep::Bound { ballot, grant } => {
-                let what = match ballot {
-                    Some(ballot) => phrase![me, " ignores ballot ", names.ballot(ballot)],
-                    None => phrase![me, " starts no election"],
-                };
-                return what.and(phrase![
-                    ": its grant to ",
-                    names.process(grant.holder),
-                    format!(" lasts {} ms more", grant.left)
-                ]);
+                let (leader, left) = (names.process(grant.holder), grant.left);
+                match ballot.map(|it| names.ballot(it)) {
+                    Some(ballot) => tp!(
+                        "{me} ignores ballot {ballot}: its grant to {leader} lasts {left} ms more"
+                    ),
+                    None => {
+                        tp!("{me} starts no election: its grant to {leader} lasts {left} ms more")
+                    }
+                }
             }
-            LeaseStep::Read { command, left, .. } => {
-                let why = left.map_or(", although it has no lease (broken rule)".into(), |left| {
-                    format!(": by its clock, its lease lasts {left} ms more")
-                });
-                (
-                    " answers ",
-                    names.value(command),
-                    format!(" from its own state{why}"),
-                )
-            }
-        };
-        phrase![me, verb, object, why]
+            LeaseStep::Read { command, left, .. } => match (names.value(command), left) {
+                (command, Some(left)) => tp!(
+                    "{me} answers {command} from its own state: by its clock, its lease lasts {left} ms more"
+                ),
+                (command, None) => tp!(
+                    "{me} answers {command} from its own state, although it has no lease (broken rule)"
+                ),
+            },
+        }
     }
 
     pub(in super::super) fn summary(&self) -> StepSummary<'static> {
