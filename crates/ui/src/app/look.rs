@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use crate::Active;
+use crate::base::i18n::translate_in;
 use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token};
@@ -89,8 +90,8 @@ impl<'a> Look<'a> {
                 text.into()
             }
         } else {
-            // Isolate the text, so that right-to-left letters do not reorder the words around it.
-            html! { <bdi {class} translate="no">{ text }</bdi> }
+            // The style sheet isolates a `var`, so that right-to-left letters do not reorder the words around it.
+            html! { <var {class} dir="auto" translate="no">{ text }</var> }
         }
     }
 
@@ -111,13 +112,20 @@ impl<'a> Look<'a> {
 }
 
 /// Draws the parts of a text, and keeps a translator from changing those that are flagged.
+///
+/// Firefox ignores `translate="no"` inside a paragraph, but skips `var`. SVG and `option` cannot contain the result.
 pub fn protected(parts: Vec<(&str, bool)>) -> Html {
     let draw = |(part, is_verbatim): (&str, bool)| {
         if is_verbatim {
-            html! { <span translate="no">{ part }</span> }
+            html! { <var translate="no">{ part }</var> }
         } else {
             part.into()
         }
     };
     parts.into_iter().map(draw).collect()
+}
+
+/// Returns a run's title in the reader's language, unless the user wrote it.
+pub fn run_title(run: &Run) -> &str {
+    translate_in(&run.scenario().id, run.title())
 }

@@ -3,13 +3,14 @@
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
+use crate::app::widgets::buttons::{close_button, edit_notes, plain_button};
+use crate::base::t;
 use crate::scenario::FIRST;
 
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
-use crate::app::widgets::buttons::edit_notes;
 
 /// Draws the notices. They may cover the legend, but not the picture of the cluster, which shrinks if they need more
 /// than one line.
@@ -27,7 +28,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
             <div key={id} class={classes!("notice", notice.is_error.then_some("wrong"), fades.then_some("fades"))} {role}>
                 <p>{ &*notice.text }</p>
                 { offer(notice, dispatch) }
-                <button type="button" class="icon" aria-label="Dismiss" {onclick}>{ "×" }</button>
+                { close_button(t!("Dismiss").into(), onclick) }
             </div>
         }
     };
@@ -52,17 +53,15 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
         Offer::Nothing => Html::default(),
         Offer::StartFresh => action_button(
             dispatch,
-            "Start fresh",
+            t!("Start fresh"),
             Action::Open(OpenAction::BuiltIn(FIRST)),
         ),
         Offer::Replay(run) => action_button(
             dispatch,
-            "Replay my actions",
+            t!("Replay my actions"),
             Action::History(HistoryAction::Replay(run)),
         ),
-        Offer::Notes(run) => {
-            html! { <button type="button" onclick={edit_notes(dispatch, run)}>{ "Open my notes" }</button> }
-        }
+        Offer::Notes(run) => plain_button(t!("Open my notes").into(), edit_notes(dispatch, run)),
         Offer::SaveUnreadable | Offer::OpenOther => (PARTS.recovery_offer)(notice, dispatch),
     }
 }
@@ -74,5 +73,5 @@ fn action_button(dispatch: &Dispatch, label: &'static str, action: Action) -> Ht
         focus_stage();
         dispatch.dispatch(action.clone());
     });
-    html! { <button type="button" {onclick}>{ label }</button> }
+    plain_button(label.into(), onclick)
 }

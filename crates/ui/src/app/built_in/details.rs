@@ -8,7 +8,8 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::session::file::save;
 use crate::app::state::{Action, Dispatch, Notice, NoticeAction, Offer, OpenAction};
-use crate::base::ProcessId;
+use crate::app::widgets::buttons::plain_button;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Process, Setup};
 use crate::view::server::{Status, lease_lines};
 
@@ -20,7 +21,7 @@ pub fn condition(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Proc
     let status = Status::of(cluster, id, None).filter(|_| process.up);
     lines.splice(..0, status.map(|it| it.title(&look.names)));
     if lines.is_empty() {
-        return html! { <p class="nothing">{ "It has done nothing yet." }</p> };
+        return html! { <p class="nothing">{ t!("It has done nothing yet.") }</p> };
     }
     html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
 }
@@ -35,7 +36,7 @@ pub fn recovery_offer(notice: &Notice, dispatch: &Dispatch) -> Html {
                     save(name, "application/json", &text);
                 }
             });
-            html! { <button type="button" {onclick}>{ "Save it as a file" }</button> }
+            plain_button(t!("Save it as a file").into(), onclick)
         }
         Offer::OpenOther => {
             let (dispatch, id) = (dispatch.clone(), notice.id);
@@ -43,14 +44,14 @@ pub fn recovery_offer(notice: &Notice, dispatch: &Dispatch) -> Html {
                 focus_stage();
                 dispatch.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
                 if let Some(text) = session_of_other_page() {
-                    let name = "The saved session".into();
+                    let name = t!("The saved session").into();
                     dispatch.dispatch(Action::Open(OpenAction::Files {
                         files: vec![(name, Ok(text))],
                         left: 0,
                     }));
                 }
             });
-            html! { <button type="button" {onclick}>{ "Open it here too" }</button> }
+            plain_button(t!("Open it here too").into(), onclick)
         }
         _ => Html::default(),
     }

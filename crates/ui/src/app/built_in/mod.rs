@@ -26,6 +26,7 @@ use yew::{Reducible, html};
 use super::log_table::log_stage::log_stage;
 use super::parts::{ElementApi, HasParts, Parts};
 use super::state::{Action, Build, Page, Screen, Tab};
+use crate::base::mark;
 use crate::view::ledger::Ledger;
 use tables::ballot_panel::BallotPanel;
 
@@ -63,10 +64,10 @@ impl HasParts for Page {
         library: lessons::library::library,
         protocols: navigation::protocols,
         badge: sandbox::rules::badge,
-        header_tabs: [(Tab::Rules, "Rules"), (Tab::Events, "Events")],
+        header_tabs: [(Tab::Rules, mark!("Rules")), (Tab::Events, mark!("Events"))],
         panel_buttons: tools::panel_buttons,
         more_tools: tools::more_tools,
-        compare_label: "Compare: the same run with and without a rule",
+        compare_label: mark!("Compare: the same run with and without a rule"),
         explanation: shell::protocol_help::explanation,
         checks_help: shell::protocol_help::checks_help,
 
@@ -99,7 +100,9 @@ impl HasParts for Page {
         pair_tools: |_, _, _| None,
 
         share_link: sharing::share_link,
-        link_contents: "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
+        link_contents: mark!(
+            "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there."
+        ),
         links_comparisons: true,
         sharing_hint: sharing::sharing_hint,
         playground_url: sharing::playground_url,

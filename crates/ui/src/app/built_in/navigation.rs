@@ -6,6 +6,8 @@ use crate::app::browser::dom::closest;
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::state::{Action, Build, Dispatch, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::view::registry::{SANDBOXES, profile};
 
 /// Draws the name of the site, which leads to the front page.
@@ -15,16 +17,16 @@ pub fn brand(dispatch: &Dispatch) -> Html {
         Action::Screen(ScreenAction::Enter(Screen::Front)),
         None,
     );
-    html! { <h1><button type="button" title="Go to the front page" {onclick}>{ "Paxos Playground" }</button></h1> }
+    html! { <h1><button type="button" title={t!("Go to the front page")} {onclick}>{ t!("Paxos Playground") }</button></h1> }
 }
 
 /// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
 fn edit_as_code(page: &Page) -> Html {
     // The example follows every rule.
     let label = if page.scenario().setup.rules().is_empty() {
-        "Edit this as code"
+        t!("opens English" @ "Edit this as code")
     } else {
-        "Edit the correct protocol as code"
+        t!("opens English" @ "Edit the correct protocol as code")
     };
     let (href, page) = (
         format!("./?code={}", page.scenario().setup.protocol.name()),
@@ -33,7 +35,7 @@ fn edit_as_code(page: &Page) -> Html {
     let onclick = move |event: MouseEvent| {
         closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
     };
-    html! { <a {href} target="_blank" title="Opens in a new tab" {onclick}>{ label }</a> }
+    html! { <a {href} target="_blank" title={t!("Opens in a new tab")} {onclick}>{ label }</a> }
 }
 
 /// Draws the switch between the protocols' sandboxes and the code editor, and the link that takes the cluster there.
@@ -43,13 +45,13 @@ pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
         let is = page.profile().sandbox == name;
         let onclick =
             (!is).then(|| press(dispatch, Action::Open(OpenAction::Starter(protocol)), None));
-        html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ name }</button> }
+        html! { <button type="button" aria-pressed={is.to_string()} {onclick}>{ translate(name) }</button> }
     };
     let last = tab_storage().and_then(|it| it.get_item(LAST_PROGRAM).ok()?);
     let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
         <>
-            <div class="protocols" role="group" aria-label="Protocol">{ for SANDBOXES.map(choice) }<a {href}>{ "Your code" }</a></div>
+            <div class="protocols" role="group" aria-label={t!("Protocol")}>{ for SANDBOXES.map(choice) }<a {href}>{ t!("opens English" @ "Your code") }</a></div>
             { edit_as_code(page) }
         </>
     }

@@ -14,8 +14,9 @@ use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::playback::clock::Frames;
 use crate::app::playback::painter::{Flight, Painter};
+use crate::app::widgets::buttons::plain_button;
 use crate::app::widgets::drawing::markup;
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::history::Position;
 use crate::simulation::{Command, Millis};
 use crate::view::description::{Described, Moment};
@@ -159,12 +160,12 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     );
     let mut events = run.events().iter().rev();
     let latest = events.find(|it| !matches!(it.fact, Fact::Sent(_) | Fact::Delivered(_)));
-    let caption = latest.map_or(scenario.title.to_string(), |it| {
+    let caption = latest.map_or(scenario.shown_title().to_owned(), |it| {
         moment.names.fact(&it.fact).to_string()
     });
     html! {
         <div class="player">
-            <svg ref={svg} class={classes!(stage_classes(layout.frame, &scene), is_still.then_some("still"))} role="group" aria-label="Cluster">
+            <svg ref={svg} class={classes!(stage_classes(layout.frame, &scene), is_still.then_some("still"))} role="group" aria-label={t!("Cluster")}>
                 { layers }
                 <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, &run)) }</g>
             </svg>
@@ -216,7 +217,7 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
             act(&shown);
             render.force_update();
         });
-        html! { <button type="button" {onclick}>{ label }</button> }
+        plain_button(label.into(), onclick)
     };
     let toggle = |shown: &Shown<P>| {
         let was_playing = shown.is_playing.get();
@@ -253,13 +254,13 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
     };
     let end = run.end().time.max(run.next_due().unwrap_or_default());
     html! {
-        <div class="controls" role="group" aria-label="Time">
-            { button("Step back".into(), Box::new(|shown| shown.change(&|run| _ = run.step_back()))) }
-            { button(if shown.is_playing.get() { "Pause" } else { "Play" }.into(), Box::new(toggle)) }
-            { button("Step".into(), Box::new(|shown| shown.change(&|run| _ = run.step()))) }
-            <input ref={shown.painter.scrubber.clone()} type="range" aria-label="Position" aria-valuetext={run.cluster().moment(run.cluster().now())} min="0" max={end.0.to_string()} {oninput} />
-            <output class="time" ref={shown.painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
-            { button("Reset".into(), Box::new(|shown| shown.change(&|run| *run = shown.original.clone()))) }
+        <div class="controls" role="group" aria-label={t!("Time")}>
+            { button(t!("Step back").into(), Box::new(|shown| shown.change(&|run| _ = run.step_back()))) }
+            { button(if shown.is_playing.get() { t!("Pause") } else { t!("Play") }.into(), Box::new(toggle)) }
+            { button(t!("Step").into(), Box::new(|shown| shown.change(&|run| _ = run.step()))) }
+            <input ref={shown.painter.scrubber.clone()} type="range" aria-label={t!("Position")} aria-valuetext={run.cluster().moment(run.cluster().now())} min="0" max={end.0.to_string()} {oninput} />
+            <output class="time" ref={shown.painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
+            { button(t!("Reset").into(), Box::new(|shown| shown.change(&|run| *run = shown.original.clone()))) }
             { for actions.into_iter().flatten().map(action) }
         </div>
     }

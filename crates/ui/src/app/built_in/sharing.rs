@@ -10,6 +10,7 @@ use yew::{Html, html};
 
 use super::session::comparison_url::comparison_url;
 use crate::app::state::{Build, Dispatch, Page};
+use crate::base::t;
 use crate::history::{Run, Session};
 use crate::scenario::{Authoring, Narration, Scenario, View, built_in};
 
@@ -20,9 +21,9 @@ pub fn sharing_hint(page: &Page, _: &Dispatch) -> Html {
         .and_then(|text| page.compiled(&text).problem().cloned());
     html! {
         if let Some(problem) = problem {
-            <p role="note">{ format!("{problem} A figure shows only what is on the stage.") }</p>
+            <p role="note">{ t!("{problem} A figure shows only what is on the stage.") }</p>
         } else if page.session.borrow().run().has_left_its_script() {
-            <p role="note">{ "You have changed the run since you typed it. Check in Text that your notes still hold." }</p>
+            <p role="note">{ t!("You have changed the run since you typed it. Check in Text that your notes still hold.") }</p>
         }
     }
 }
@@ -135,7 +136,7 @@ pub fn chart(run: &Run, _: &JsValue) -> (&'static str, String) {
     match run.recorded().len() > MAX_CHART_EVENTS {
         true => (
             "error",
-            "the run is too long; choose the timed diagram".into(),
+            t!("the run is too long; choose the timed diagram").into(),
         ),
         false => {
             // Without the cursor, the link stays the same while the user steps through the run.

@@ -8,10 +8,13 @@ use yew::prelude::*;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::identity::{ByAddress, ByScenario};
+use crate::app::rich_text::with_space;
 use crate::app::session::share::{copy, here};
 use crate::app::state::{Action, Dialog, Dispatch, OpenAction, Page, ViewAction};
-use crate::app::widgets::buttons::{button, manual_link, press};
+use crate::app::widgets::buttons::{button, close_button, manual_link, press};
 use crate::app::widgets::dialog::open;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 use crate::scenario::text::is_wrapper;
 use crate::scenario::{EventNote, Narration};
 
@@ -19,61 +22,74 @@ use crate::scenario::{EventNote, Narration};
 const REFERENCE: [(&str, &str); 21] = [
     (
         "acceptors A B C",
-        "Or a range: A1-A5. Also learners, proposers, or servers, which propose and accept.",
+        mark!("Or a range: A1-A5. Also learners, proposers, or servers, which propose and accept."),
     ),
     (
         "P proposes x in round 3",
-        "Starts a ballot. The round is optional, and may be 3.1, (3,P) or n. Quote a value with spaces.",
+        mark!(
+            "Starts a ballot. The round is optional, and may be 3.1, (3,P) or n. Quote a value with spaces."
+        ),
     ),
     (
         "P prepare -> A B",
-        "Delivers P’s Prepare and the replies, in this order. Other messages stay delayed.",
+        mark!("Delivers P’s Prepare and the replies, in this order. Other messages stay delayed."),
     ),
     (
         "P accept -> all, no reply",
-        "Delivers P’s Accept, and delays the replies.",
+        mark!("Delivers P’s Accept, and delays the replies."),
     ),
     (
         "A B promise -> P",
-        "Delivers a delayed promise, accepted or nack.",
+        mark!("Delivers a delayed promise, accepted or nack."),
     ),
-    ("P retries", "Starts a higher ballot for the same value."),
+    (
+        "P retries",
+        mark!("Starts a higher ballot for the same value."),
+    ),
     (
         "P accept in round 3 -> C",
-        "Delivers an older ballot’s message.",
+        mark!("Delivers an older ballot’s message."),
     ),
     (
         "P accept -> C lost",
-        "Loses a message. With twice, a duplicate arrives.",
+        mark!("Loses a message. With twice, a duplicate arrives."),
     ),
-    ("crash B", "And later: restart B."),
-    ("partition P A | B C", "And later: heal."),
-    ("note: Any text.", "Replaces the caption of the line above."),
-    ("title: Any text", "Names the run."),
+    ("crash B", mark!("And later: restart B.")),
+    ("partition P A | B C", mark!("And later: heal.")),
+    (
+        "note: Any text.",
+        mark!("Replaces the caption of the line above."),
+    ),
+    ("title: Any text", mark!("Names the run.")),
     (
         "view: lanes",
-        "Publishes a diagram instead of the animation. Or: sequence, log.",
+        mark!("Publishes a diagram instead of the animation. Or: sequence, log."),
     ),
     (
         "expect chosen x",
-        "Or: nothing chosen, violation agreement, no violation.",
+        mark!("Or: nothing chosen, violation agreement, no violation."),
     ),
-    ("expect A voted x", "Or: promised 3, rejected 3."),
+    ("expect A voted x", mark!("Or: promised 3, rejected 3.")),
     (
         "protocol multi-paxos",
-        "Makes the run a log. A leader gives each command the next slot, without a new Prepare.",
+        mark!(
+            "Makes the run a log. A leader gives each command the next slot, without a new Prepare."
+        ),
     ),
     (
         "S1 accept slot 2 -> S2",
-        "Delivers one slot. Without a slot, all that wait.",
+        mark!("Delivers one slot. Without a slot, all that wait."),
     ),
-    ("expect log a no-op c", "Or: slot 3 chosen c."),
-    ("quorums prepare 3, accept 1", "Majorities by default."),
+    ("expect log a no-op c", mark!("Or: slot 3 chosen c.")),
+    (
+        "quorums prepare 3, accept 1",
+        mark!("Majorities by default."),
+    ),
     (
         "break amnesia",
-        "Breaks a rule. A wrong name lists them all.",
+        mark!("Breaks a rule. A wrong name lists them all."),
     ),
-    ("# comment", "Is ignored."),
+    ("# comment", mark!("Is ignored.")),
 ];
 
 #[derive(Properties, PartialEq)]
@@ -108,17 +124,17 @@ pub fn TextPanel(TextPanelProps { page, dispatch }: &TextPanelProps) -> Html {
     let problem = compiled.problem().filter(|_| !text.is_empty());
     let copied = use_state(|| None::<(Arc<str>, &'static str)>);
     let status = match (&*written, problem, &*copied) {
-        (Err(what), ..) => format!("Text cannot express {what}. Type here to start a new run."),
+        (Err(what), ..) => t!("Text cannot express {what}. Type here to start a new run."),
         (_, Some(problem), _) if page.is_script_ahead() => {
-            format!("{problem} The stage shows the last run that worked.")
+            t!("{problem} The stage shows the last run that worked.")
         }
         (_, Some(problem), _) => problem.to_string(),
         (.., Some((then, says))) if *then == text => (*says).into(),
         _ if page.narration().is_some_and(|it| has_more_than_words(&it)) => {
-            "This is the run on the stage. Typing starts a new run with the notes’ words, but without trims and pointers.".into()
+            t!("This is the run on the stage. Typing starts a new run with the notes’ words, but without trims and pointers.").into()
         }
         _ if source.is_none() => {
-            "This is the run on the stage. Typing starts a new run from it.".into()
+            t!("This is the run on the stage. Typing starts a new run from it.").into()
         }
         _ => String::new(),
     };
@@ -127,9 +143,9 @@ pub fn TextPanel(TextPanelProps { page, dispatch }: &TextPanelProps) -> Html {
         let shown = text.clone();
         let report = Callback::from(move |is_copied| {
             let says = if is_copied {
-                "Copied. Paste it into your post."
+                t!("Copied. Paste it into your post.")
             } else {
-                "The browser blocked copying. Select the text and copy it yourself."
+                t!("The browser blocked copying. Select the text and copy it yourself.")
             };
             copied.set(Some((shown.clone(), says)));
         });
@@ -144,19 +160,19 @@ pub fn TextPanel(TextPanelProps { page, dispatch }: &TextPanelProps) -> Html {
     html! {
         <section class="script" aria-labelledby="script-title" tabindex="-1">
             <header>
-                <h2 id="script-title">{ "Text" }</h2>
-                <button type="button" disabled={text.is_empty()} onclick={oncopy}>{ "Copy as Markdown" }</button>
+                <h2 id="script-title">{ t!("Text") }</h2>
+                <button type="button" disabled={text.is_empty()} onclick={oncopy}>{ t!("Copy as Markdown") }</button>
                 <button type="button" class="primary" disabled={text.is_empty() || problem.is_some()}
-                    onclick={press(dispatch, open(Dialog::Share), None)}>{ "Publish" }</button>
-                <button type="button" class="icon" aria-label="Close the text" onclick={close}>{ "×" }</button>
+                    onclick={press(dispatch, open(Dialog::Share), None)}>{ t!("Publish") }</button>
+                { close_button(t!("Close the text").into(), close) }
             </header>
             { editor(page, dispatch, &text, playing, problem.map(|problem| problem.line)) }
             <p id="script-status" role="status" class={classes!(problem.map(|_| "wrong"))}>{ status }</p>
             if let Some(typed) = page.earlier_source() { { way_back(&typed, dispatch) } }
             <details>
-                <summary>{ "Reference" }</summary>
-                <dl>{ for REFERENCE.map(|(line, meaning)| html! { <><dt translate="no">{ line }</dt><dd>{ meaning }</dd></> }) }</dl>
-                <p>{ manual_link("text-scripts.html", "More in the manual") }</p>
+                <summary>{ t!("Reference") }</summary>
+                <dl>{ for REFERENCE.map(|(line, meaning)| html! { <><dt translate="no">{ line }</dt><dd>{ translate(meaning) }</dd></> }) }</dl>
+                <p>{ manual_link("text-scripts.html", t!("opens English" @ "More in the manual")) }</p>
             </details>
         </section>
     }
@@ -202,7 +218,7 @@ fn editor(
     html! {
         <div class="script-lines" translate="no">
             <div aria-hidden="true">{ for (1..).zip(text.split('\n')).map(line) }</div>
-            <textarea aria-label="The run as text" aria-describedby="script-status" aria-invalid={wrong.is_some().to_string()}
+            <textarea aria-label={t!("The run as text")} aria-describedby="script-status" aria-invalid={wrong.is_some().to_string()}
                 placeholder={"acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B"} value={text.to_owned()}
                 spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
                 {oninput} {onkeyup} onclick={follow_caret.reform(Event::from)} />
@@ -217,8 +233,8 @@ fn has_more_than_words(narration: &Narration) -> bool {
 
 fn way_back(typed: &str, dispatch: &Dispatch) -> Html {
     let open = Action::Open(OpenAction::Script(typed.into()));
-    let back = button(dispatch, open, None, "Back to your text".into(), None);
-    html! { <p>{ "What you typed is saved. " }{ back }</p> }
+    let back = button(dispatch, open, None, t!("Back to your text").into(), None);
+    html! { <p>{ with_space(t!("What you typed is saved.")) }{ back }</p> }
 }
 
 fn caret_line(field: &HtmlTextAreaElement) -> usize {

@@ -9,13 +9,14 @@ use super::trace_check::trace_card;
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, ViewAction};
 use crate::app::state::{Dialog, Dispatch, Page};
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{plain_button, press};
 use crate::app::widgets::dialog;
+use crate::base::t;
 
 /// Draws the menu entries for challenges and trace validation.
 pub fn more_tools(page: &Page, dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, dialog::open(Dialog::Trace), None);
-    html! { <>{ challenges_dialog(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
+    html! { <>{ challenges_dialog(page, dispatch) }{ plain_button(t!("opens English" @ "Check your implementation").into(), onclick) }</> }
 }
 
 /// Renders the cards that come first in the side column.
@@ -44,8 +45,8 @@ pub fn panel_buttons(
     html! {
         <>
             { text_button(page, dispatch) }
-            <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
-                aria-expanded={is_checker_open.to_string()} {onclick}>{ "Check" }</button>
+            <button type="button" aria-label={t!("opens English" @ "Check every schedule")} title={t!("Check every schedule with the model checker")}
+                aria-expanded={is_checker_open.to_string()} {onclick}>{ t!("opens English" @ "Check") }</button>
         </>
     }
 }
@@ -59,5 +60,5 @@ fn text_button(page: &Page, dispatch: &Dispatch) -> Html {
             }
             event
         });
-    html! { <button type="button" title="Write, edit or copy this run as text" aria-expanded={is_open.to_string()} {onclick}>{ "Text" }</button> }
+    html! { <button type="button" title={t!("Write, edit or copy this run as text")} aria-expanded={is_open.to_string()} {onclick}>{ t!("Text") }</button> }
 }

@@ -7,6 +7,7 @@ use crate::app::state::library::{NOT_LOADED, after_download, is_downloading};
 use crate::app::state::{
     Action, CompareAction, Dispatch, NoticeAction, OpenAction, ScreenAction, has_tools,
 };
+use crate::base::i18n::translate;
 use crate::history::Unplayed;
 use crate::scenario::{has_library, is_unloaded};
 use crate::view::address::BETWEEN;
@@ -57,7 +58,7 @@ pub fn now_or_later(action: Action) -> Option<Action> {
     }
     after_download(move |has_succeeded| {
         let action = match needs && !has_succeeded {
-            true => Action::Notice(NoticeAction::Warn(NOT_LOADED.into())),
+            true => Action::Notice(NoticeAction::Warn(translate(NOT_LOADED).into())),
             false => action,
         };
         DISPATCH.with(|dispatch| dispatch.get().map(|it| it.dispatch(action)));

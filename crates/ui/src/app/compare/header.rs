@@ -11,6 +11,7 @@ use crate::app::state::{
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::menu::Menu;
+use crate::base::t;
 use crate::history::{BranchId, RunId, Session};
 use crate::protocol::AnyMutation;
 
@@ -22,22 +23,22 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
     };
     let (session, pair) = (page.session.borrow(), (PARTS.pair_title)(page));
     let about = match side_by_side.comparison.any_rule {
-        Some(rule) => format!("What if… {}?", lower(rule.label())),
+        Some(rule) => t!("What if… {rule}?", rule = lower(rule.label())),
         None => pair
             .clone()
-            .unwrap_or_else(|| session.run().scenario().title.clone()),
+            .unwrap_or_else(|| session.run().scenario().shown_title().into()),
     };
     let swap = Action::Compare(CompareAction::Swap);
     html! {
         <header class="top lesson">
             { (PARTS.brand)(dispatch) }
-            <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
-            <Menu label="More" sign="⋯">
-                { button(dispatch, swap, None, "Swap sides".into(), None) }
+            <p class="crumb"><b>{ t!("Compare") }</b><span>{ about }</span></p>
+            <Menu label={t!("More")} sign="⋯">
+                { button(dispatch, swap, None, t!("Swap sides").into(), None) }
                 if pair.is_none() { { choose_other(&session, side_by_side, dispatch) } }
                 { share(page, dispatch) }
             </Menu>
-            <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ "Close" }</button>
+            <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ t!("Close") }</button>
         </header>
     }
 }
@@ -64,7 +65,7 @@ fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatc
                 dispatch.dispatch(Action::Compare(CompareAction::Rule(rule)));
             }
         });
-        return html! { <Choice label="Rule" value={rule.name()} {options} {onchoose} /> };
+        return html! { <Choice label={t!("Rule")} value={rule.name()} {options} {onchoose} /> };
     }
     let [left, right] = side_by_side
         .comparison
@@ -88,7 +89,7 @@ fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatc
             dispatch.dispatch(Action::Compare(CompareAction::Branches([left, branch])));
         }
     });
-    html! { <Choice label="With" value={option_value(right)} {options} {onchoose} /> }
+    html! { <Choice label={t!("compare" @ "With")} value={option_value(right)} {options} {onchoose} /> }
 }
 
 /// Encodes a branch as the value of an option. `read` is the inverse.

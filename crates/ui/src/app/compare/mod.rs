@@ -21,7 +21,10 @@ use crate::app::log_table::log_stage::stage_of;
 use crate::app::notices::notices;
 use crate::app::parts::PARTS;
 use crate::app::playback::clock::use_clock;
+use crate::app::rich_text::{with_label, with_space};
 use crate::app::state::{Action, Build, CompareAction, Dispatch, Page, SideBySide};
+use crate::base::i18n::full_stop;
+use crate::base::t;
 use crate::compare::{Comparison, Parting};
 use crate::view::address::Controls;
 
@@ -99,7 +102,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         <>
             { (*header).clone() }
             <main {class}>
-                if embed.is_some() { <h1 class="unseen">{ page.scenario().title.clone() }</h1> }
+                if embed.is_some() { <h1 class="unseen">{ page.scenario().shown_title() }</h1> }
                 if shown { { notices(page, dispatch) } }
                 <div class="pair">{ for halves(props, &animator, &stages) }</div>
                 if shown {
@@ -142,10 +145,10 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
         html! {
             <section key={index} class={classes!("half", standing.wrong.then_some("wrong"))} aria-label={side.name.clone()}>
                 <header role="none">
-                    <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ ": " }{ &side.title }</span> }</h2>
+                    <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ with_label("", &side.title) }</span> }</h2>
                     if props.page.embed.is_none() && !is_about_code {
-                        <button type="button" onclick={keep} aria-label={format!("Keep this one: {}", side.name)}
-                            title="Continue with only this run">{ "Keep this one" }</button>
+                        <button type="button" onclick={keep} aria-label={t!("Keep this one: {name}", name = side.name)}
+                            title={t!("Continue with only this run")}>{ t!("Keep this one") }</button>
                     }
                 </header>
                 // The stage is read-only here, so its controls are inert.
@@ -162,12 +165,12 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
 /// Describes where the runs diverge.
 fn divergence(comparison: &Comparison) -> Html {
     let Some(Parting { at, says, .. }) = &comparison.parting else {
-        return html! { <p class="parted"><b>{ "Both runs are the same." }</b></p> };
+        return html! { <p class="parted"><b>{ t!("Both runs are the same.") }</b></p> };
     };
     let names = comparison.sides.iter().map(|side| &side.name);
     let says = names.zip(says).map(|(name, says)| {
-        let says = says.as_deref().unwrap_or("nothing more happens");
-        html! { <span><b>{ name }{ ": " }</b>{ says }{ "." }</span> }
+        let says = says.as_deref().unwrap_or(t!("nothing more happens"));
+        html! { <span><b>{ with_label(name, "") }</b>{ full_stop(&says) }</span> }
     });
-    html! { <p class="parted"><b>{ format!("The runs diverge at {}. ", comparison.moment(*at)) }</b>{ for says }</p> }
+    html! { <p class="parted"><b>{ with_space(&t!("The runs diverge at {time}.", time = comparison.moment(*at))) }</b>{ for says }</p> }
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::app::widgets::drawing::markup;
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::compare::{Comparison, Side};
 use crate::diagram::strip::{self, Labels, Strip, lane_name, lane_path};
 use crate::diagram::{Diagram, Stroke, lane};
@@ -71,7 +71,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         x: trunk.right,
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
-    let label = "runs diverge";
+    let label = t!("runs diverge");
     // If the trunk is too short for the label to end at the fork, start the label at the trunk's left edge. 13 is its
     // font size.
     let (class, x) = match trunk.right - trunk.left > width(label, 13.0) {

@@ -8,6 +8,8 @@ use yew::prelude::*;
 
 use crate::app::state::{Action, Dispatch, Mode, Page, SideBySide, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
+use crate::base::i18n::sentences;
+use crate::base::t;
 use crate::compare::{Comparison, Side};
 use crate::simulation::Millis;
 use crate::view::frame::Frame;
@@ -63,22 +65,22 @@ impl Scrubber<'_> {
             dispatch: self.dispatch.clone(),
         };
         let (word, action, icon) = match plays {
-            true => ("Pause", TimeAction::Pause, "M6 4v12M14 4v12"),
-            false => ("Play", TimeAction::Play, "M6 4l10 6-10 6z"),
+            true => (t!("Pause"), TimeAction::Pause, "M6 4v12M14 4v12"),
+            false => (t!("Play"), TimeAction::Play, "M6 4l10 6-10 6z"),
         };
         let (now, end) = (
             self.side_by_side.instant.get() as u64,
             self.side_by_side.comparison.end,
         );
         let standings = self.side_by_side.standings();
-        let says = standings.map(|standing| standing.says).join(" ");
+        let says = sentences(standings.map(|standing| standing.says));
         let onclick = press(self.dispatch, Action::Time(action), None);
         html! {
             <div class={classes!("scrubber", alone.then_some("alone"))} ref={area}>
                 <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ shape_icon(icon) }</button>
-                <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label="Time in both runs"
+                <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label={t!("Time in both runs")}
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
-                    aria-valuetext={format!("{now} of {}. {says}", self.side_by_side.comparison.moment(end))}
+                    aria-valuetext={t!("{now} of {end}. {outcomes}", outcomes = says, end = self.side_by_side.comparison.moment(end))}
                     onpointerdown={gestures.down()} onpointermove={gestures.pointer_move()} onkeydown={gestures.keys()}>
                     { drawing.clone() }
                     <line class="track" x1={px(LEFT)} x2={px(rails.right())} y1={px(TRACK)} y2={px(TRACK)} />

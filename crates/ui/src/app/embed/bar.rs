@@ -10,6 +10,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
+use crate::base::t;
 use crate::history::Run;
 use crate::view::acts::is_at_rest;
 
@@ -28,16 +29,16 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
         false => from_event_to_event(run, dispatch),
     };
     html! {
-        <div class="bar" role="group" aria-label="Time">
+        <div class="bar" role="group" aria-label={t!("Time")}>
             { back }
             { play(page, run, dispatch) }
             { next }
             { reading_ring(page, run) }
             { scrubber(page, dispatch, painter) }
             if page.is_changed_by_reader(run) {
-                <button type="button" class="again" aria-label="Start over" onclick={press(dispatch, Action::Time(TimeAction::Restart), None)}>
+                <button type="button" class="again" aria-label={t!("Start over")} onclick={press(dispatch, Action::Time(TimeAction::Restart), None)}>
                     <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d={AGAIN} /></svg>
-                    <span>{ "Start over" }</span>
+                    <span>{ t!("Start over") }</span>
                 </button>
             } else if has_notes && count > 1 {
                 { progress(page.current_or_next_note(run), count) }
@@ -53,33 +54,33 @@ fn is_at_start(run: &Run) -> bool {
 
 /// Returns the reason for disabling Play and Step, if no event is left in the run.
 fn why_over(run: &Run) -> Option<&'static str> {
-    is_at_rest(run, None).then_some("nothing is left to happen")
+    is_at_rest(run, None).then_some(t!("nothing is left to happen"))
 }
 
 /// Draws the Back and Next buttons that move between notes.
 fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let is_first = page.note_before(run).is_none();
-    let first = is_first.then_some("this is the beginning");
+    let first = is_first.then_some(t!("this is the beginning"));
     let has_question = page.teaching.asked.is_some();
     let is_last = !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none();
-    let last = is_last.then_some("this is the last note");
+    let last = is_last.then_some(t!("this is the last note"));
     let back = press(dispatch, Action::Lesson(LessonAction::Back), first);
     let next = press(dispatch, Action::Lesson(LessonAction::Next), last);
     (
-        sign("Back", BACK, first, back),
-        sign("Next", NEXT, last, next),
+        sign(t!("Back"), BACK, first, back),
+        sign(t!("Next"), NEXT, last, next),
     )
 }
 
 /// Draws the buttons that step between events, for a run without notes.
 fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
-    let first = is_at_start(run).then_some("this is the beginning");
+    let first = is_at_start(run).then_some(t!("this is the beginning"));
     let last = why_over(run);
     let back = press(dispatch, Action::Time(TimeAction::StepBack), first);
     let next = press(dispatch, Action::Time(TimeAction::Step), last);
     (
-        sign("Step back", BACK, first, back),
-        sign("Step", NEXT, last, next),
+        sign(t!("Step back"), BACK, first, back),
+        sign(t!("Step"), NEXT, last, next),
     )
 }
 
@@ -105,17 +106,21 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let why_disabled = why_over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
     let (word, onclick, d) = match page.time.mode {
-        mode if mode.is_playing() => ("Pause", send(TimeAction::Pause, None), "M6 4v12M14 4v12"),
+        mode if mode.is_playing() => (
+            t!("Pause"),
+            send(TimeAction::Pause, None),
+            "M6 4v12M14 4v12",
+        ),
         _ if why_over(run).is_some() && !start && page.teaching.asked.is_none() => {
             let dispatch = dispatch.clone();
             let again = Callback::from(move |_: MouseEvent| {
                 dispatch.dispatch(Action::Time(TimeAction::Restart));
                 dispatch.dispatch(Action::Time(TimeAction::Play));
             });
-            ("Replay", again, AGAIN)
+            (t!("Replay"), again, AGAIN)
         }
         _ => (
-            "Play",
+            t!("Play"),
             send(TimeAction::Play, why_disabled),
             "M6 4l10 6-10 6z",
         ),
@@ -140,8 +145,8 @@ fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
 fn progress(at: Option<usize>, count: usize) -> Html {
     let number = at.map_or(0, |at| at + 1);
     let name = match at {
-        Some(_) => format!("Note {number} of {count}"),
-        None => format!("Before the first of {count} notes"),
+        Some(_) => t!("Note {number} of {count}"),
+        None => t!("Before the note" | "Before the first of {count} notes"),
     };
     html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> }
 }
@@ -156,6 +161,6 @@ pub(super) fn open(page: Option<&Page>) -> Html {
 pub fn open_in_playground(url: &str) -> Html {
     html! {
         <a class="leave" href={url.to_owned()} target="_blank" rel="noopener"
-            aria-label="Open in the playground, in a new tab">{ "Open ↗" }</a>
+            aria-label={t!("Open in the playground, in a new tab")}>{ t!("Open ↗") }</a>
     }
 }

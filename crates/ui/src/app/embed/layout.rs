@@ -8,6 +8,7 @@ use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
 use crate::app::log_table::TablePlace;
 use crate::app::log_table::legend::legend;
+use crate::app::look::run_title;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::parts::PARTS;
@@ -18,6 +19,7 @@ use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
 use crate::app::timeline::{chart, chosen_view};
 use crate::app::toolbar::tools::build_tools;
 use crate::app::widgets::buttons::press;
+use crate::base::t;
 use crate::view::address::Controls;
 
 use super::bar::{bar, open};
@@ -40,7 +42,7 @@ pub fn embedded(
         return html! {
             <main class="figure">
                 <p class={if waits { "absent" } else { "absent wrong" }} role={if waits { "status" } else { "alert" }}>
-                    { if waits { "The playground is loading…" } else { why } }
+                    { if waits { t!("The playground is loading…") } else { why } }
                     if !waits { { open(None) } }
                 </p>
             </main>
@@ -55,7 +57,7 @@ pub fn embedded(
     // The tools of full controls need the cluster, so there the panel shows the view.
     let view = chosen_view(page.session.borrow().run()).filter(|view| view.is_diagram() && !full);
     let hidden = kind == Controls::None;
-    let title = page.session.borrow().run().title().to_owned();
+    let title = run_title(page.session.borrow().run()).to_owned();
     html! {
         <main class={embed_classes(kind)}>
             <h1 class="unseen">{ title }</h1>
@@ -78,7 +80,7 @@ pub fn embedded(
                 { controls(page, dispatch, painter) }
                 if page.panels.diagram { { timeline.clone() } }
                 <div class="onward">
-                    <button type="button" aria-expanded={page.panels.diagram.to_string()} onclick={toggle_diagram}>{ "Diagram" }</button>
+                    <button type="button" aria-expanded={page.panels.diagram.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
                     { open(Some(page)) }
                 </div>
             } else if !hidden {
@@ -120,7 +122,7 @@ fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     let session = page.session.borrow();
     let notes_apply = notes_apply(page) || page.teaching.asked.is_some();
     html! {
-        <section class={classes!("say", (!notes_apply).then_some("own"))} aria-label="Note">
+        <section class={classes!("say", (!notes_apply).then_some("own"))} aria-label={t!("Note")}>
             if full { { lesson_card(page, dispatch) } } else { { caption(page, session.run()) } }
             if notes_apply { { violation_line(page) } } else { { (PARTS.status)(page, dispatch) } }
         </section>

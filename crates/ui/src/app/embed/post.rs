@@ -43,7 +43,7 @@ use crate::app::state::{
     Action, Build, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
 };
 use crate::app::timeline::{CHART_EVENT, answer_chart};
-use crate::base::hundredths;
+use crate::base::{hundredths, t};
 use crate::history::RunId;
 use crate::scenario::is_unloaded;
 use crate::simulation::shorten;
@@ -139,7 +139,7 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
         }
         // In quiz mode, use a generic title, because a scenario's title would often give away the answer.
         let title = match page.is_quiz_on() {
-            true => "Paxos Playground".into(),
+            true => t!("Paxos Playground").into(),
             false => page.title(),
         };
         if host.title.replace(title.clone()) != title {

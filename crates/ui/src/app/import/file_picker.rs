@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::files::take;
 use crate::app::state::{Dispatch, UserInput};
+use crate::app::widgets::buttons::plain_button;
 
 /// The props of [`OpenFiles`].
 #[derive(Properties, PartialEq)]
@@ -36,7 +37,7 @@ pub fn OpenFiles(props: &OpenFilesProps) -> Html {
     html! {
         <>
             <input ref={input} type="file" multiple=true hidden=true aria-hidden="true" {onchange} />
-            <button type="button" {onclick}>{ props.label }</button>
+            { plain_button(props.label.into(), onclick) }
         </>
     }
 }

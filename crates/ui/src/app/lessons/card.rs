@@ -8,6 +8,10 @@
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
+use crate::app::rich_text::with_label;
+use crate::app::widgets::buttons::{plain_button, press};
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::history::Run;
 use crate::simulation::visible;
 
@@ -19,7 +23,6 @@ use crate::app::state::{
     Action, Build, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction,
     NarrateAction, Page, Screen, ScreenAction, TimeAction,
 };
-use crate::app::widgets::buttons::press;
 
 /// Draws the card, if a lesson, a narration, an experiment or a quiz question is shown.
 pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
@@ -33,7 +36,7 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
         && page.embed.is_none()
         && page.is_sandbox()
     {
-        return html! { <section class="story" aria-label="Notes"><div class="alternatives">{ edit_notes(page, run, dispatch) }</div></section> };
+        return html! { <section class="story" aria-label={t!("Notes")}><div class="alternatives">{ edit_notes(page, run, dispatch) }</div></section> };
     }
     if !has_steps && !has_question && !page.is_experiment() {
         return Html::default();
@@ -44,7 +47,7 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
         has_steps || has_question || !page.is_sandbox() || page.exercise_result().is_some();
     let has_play = has_steps && !page.is_sandbox();
     html! {
-        <section class="story" aria-label={if has_steps || !has_question { "Lesson" } else { "Question" }}>
+        <section class="story" aria-label={if has_steps || !has_question { t!("Lesson") } else { t!("Question") }}>
             if has_caption { { caption(page, run) } }
             <div class="walk">
                 { answers(page, dispatch).unwrap_or_else(|| steps(page, run, dispatch)) }
@@ -59,10 +62,10 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
 
 fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let first = page.note_before(run).is_none();
-    let first = first.then_some("this is the beginning");
+    let first = first.then_some(t!("this is the beginning"));
     let onclick = press(dispatch, Action::Lesson(LessonAction::Back), first);
     html! {
-        <button type="button" class="icon round previous" aria-label="Back" title={first.unwrap_or("Previous note (P)")}
+        <button type="button" class="icon round previous" aria-label={t!("Back")} title={first.unwrap_or(t!("Previous note (P)"))}
             aria-disabled={first.is_some().to_string()} {onclick}>
             <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M12 4l-6 6 6 6" /></svg>
         </button>
@@ -89,7 +92,10 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let title = note.filter(|_| page.notes.next_stop.is_none());
     let title = title.map(|[title, _]| visible(title));
     let number = at.unwrap_or_default() + 1;
-    let says = format!("{number} of {count}. {}", title.unwrap_or_default());
+    let says = t!(
+        "{number} of {count}. {title}",
+        title = title.unwrap_or_default()
+    );
     let dispatch = dispatch.clone();
     let oninput = on_typed(move |number| {
         if let Ok(number @ 1..) = number.parse::<usize>() {
@@ -99,7 +105,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <div class="steps">
             { for (0..count).map(segment) }
-            <input type="range" aria-label="Lesson step" aria-valuetext={says} min="1" max={count.to_string()} value={number.to_string()} {oninput} />
+            <input type="range" aria-label={t!("Lesson step")} aria-valuetext={says} min="1" max={count.to_string()} value={number.to_string()} {oninput} />
         </div>
     }
 }
@@ -112,17 +118,17 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let over = over && page.teaching.asked.is_none();
     let (name, d, onclick) = if page.time.mode.is_playing() {
         let pause = send(Action::Time(TimeAction::Pause));
-        ("Pause", "M6 4v12M14 4v12", pause)
+        (t!("Pause"), "M6 4v12M14 4v12", pause)
     } else if over {
         let dispatch = dispatch.clone();
         let again = Callback::from(move |_: MouseEvent| {
             dispatch.dispatch(Action::Time(TimeAction::Restart));
             dispatch.dispatch(Action::Lesson(LessonAction::Begin));
         });
-        ("Replay", "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
+        (t!("Replay"), "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
     } else {
         let play = send(Action::Time(TimeAction::Play));
-        ("Play", "M6 4l10 6-10 6z", play)
+        (t!("Play"), "M6 4l10 6-10 6z", play)
     };
     let line = (over && !page.time.mode.is_playing()).then_some("line");
     html! {
@@ -153,7 +159,7 @@ fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
         focus_soon(".walk .next");
         event
     });
-    html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
+    html! { <button type="button" {class} {onclick}>{ t!("Back to the lesson") }</button> }
 }
 
 /// Draws the button that returns from a model checker's counterexample to the run that was checked.
@@ -164,7 +170,7 @@ fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Opti
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
         focus_stage();
     });
-    Some(html! { <button type="button" {class} {onclick}>{ "Back to your cluster" }</button> })
+    Some(html! { <button type="button" {class} {onclick}>{ t!("Back to your cluster") }</button> })
 }
 
 /// Draws the button that opens the next lesson, or the library after the last one.
@@ -209,8 +215,8 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
     let onclick = press(dispatch, Action::Lesson(LessonAction::Next), None);
     html! {
-        <button type="button" class="next" title="Next note (N)" {onclick}>
-            { "Next" }
+        <button type="button" class="next" title={t!("Next note (N)")} {onclick}>
+            { t!("Next") }
             if let Some(time) = page.reading_time() {
                 <Ring key={page.latest_note(run).unwrap_or_default()} {time} />
             }
@@ -221,15 +227,15 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 /// Draws the button that opens the note editor. Its label counts the notes that may not apply to this branch.
 fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let label = match run.story().left_out.len() + run.stops().from_other_branch.len() {
-        count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),
-        _ => "Edit notes".into(),
+        count @ 1.. if page.own_narration().is_some() => t!("Edit notes (⚠ {count} flagged)"),
+        _ => t!("Edit notes").into(),
     };
     let onclick =
         press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None).reform(|event| {
             focus_soon(".narration input");
             event
         });
-    html! { <button type="button" {onclick}>{ label }</button> }
+    plain_button(label.into(), onclick)
 }
 
 /// Draws the secondary buttons, at the end of a lesson or during an experiment.
@@ -237,10 +243,20 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (lesson, is_done) = (position(page), page.exercise_result().is_some());
     let is_diverted = is_diverted(page, run);
     let end = lesson.filter(|_| !is_diverted && !is_done && !page.is_trying() && ends(page, run));
-    let challenge = end.or(lesson.filter(|_| is_done)).and_then(CoursePosition::challenge).map(|challenge| {
-        let onclick = press(dispatch, Action::Challenge(ChallengeAction::Start(Some(challenge))), None);
-        html! { <button type="button" {onclick}>{ format!("Challenge: {}", challenge.title) }</button> }
-    });
+    let challenge = end
+        .or(lesson.filter(|_| is_done))
+        .and_then(CoursePosition::challenge)
+        .map(|challenge| {
+            let onclick = press(
+                dispatch,
+                Action::Challenge(ChallengeAction::Start(Some(challenge))),
+                None,
+            );
+            plain_button(
+                t!("Challenge: {title}", title = translate(challenge.title)).into(),
+                onclick,
+            )
+        });
     let may_retry = is_diverted && !is_done && !page.is_sandbox() && page.suggestion().is_some();
     let follow = (end.is_some() || may_retry).then(|| (PARTS.follow_suggestion)(page, dispatch));
     let is_caption =
@@ -248,7 +264,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <div class={classes!("alternatives", (end.is_some() || may_retry).then_some("at-end"))}>
             if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
-                <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&task) }</p>
+                <p class="suggestion"><b>{ with_label(t!("Your turn"), "") }</b>{ visible(&task) }</p>
             }
             { follow.flatten() }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }

@@ -8,7 +8,9 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{find, reveal};
-use crate::app::look::Look;
+use crate::app::look::{Look, run_title};
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 use crate::history::Run;
 use crate::scenario::Beat;
 use crate::simulation::visible;
@@ -18,7 +20,7 @@ use super::quiz::{question_caption, spoken_answers};
 use crate::app::state::{CoursePosition, Mode, Page};
 
 /// The text before the first note of a scenario that has no summary.
-const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
+const NO_SUMMARY: &str = mark!("Press Play, or Next for the first note.");
 /// How many of the longest captions are rendered invisibly to reserve space.
 const RESERVED: usize = 3;
 
@@ -33,11 +35,11 @@ fn of_note(run: &Run, timed_note: &Beat) -> Caption {
 /// Returns the caption before the first note.
 fn opening(run: &Run) -> Caption {
     let summary = match run.narration() {
-        Some(_) => run.title(),
-        None => &run.scenario().summary,
+        Some(_) => run_title(run),
+        None => run.scenario().shown_summary(),
     };
     let text = if summary.is_empty() {
-        NO_SUMMARY
+        translate(NO_SUMMARY)
     } else {
         summary
     };
@@ -51,13 +53,13 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
         return Some(question);
     }
     if let Some(result) = page.exercise_result() {
-        return Some(("✓ Exercise done".into(), visible(&result)));
+        return Some((t!("✓ Exercise done").into(), visible(&result)));
     }
     if let Some(task) = page
         .suggestion()
         .filter(|_| page.is_trying() && !run.is_changed())
     {
-        return Some(("Your turn".into(), visible(&task)));
+        return Some((t!("Your turn").into(), visible(&task)));
     }
     let timed_notes = run.beats();
     // After the user has changed the run, the notes no longer apply, so describe the run automatically.
@@ -68,7 +70,7 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     };
     if is_changed_by_user {
         let text = describe_change(run, !page.time.mode.is_playing());
-        return Some(("Your experiment".into(), visible(&text)));
+        return Some((t!("Your experiment").into(), visible(&text)));
     }
     if has_commentary
         && !timed_notes.is_empty()
@@ -87,7 +89,7 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
         return Some((String::new(), text));
     }
     match takeaway(page, run) {
-        Some(text) => Some(("Takeaway".into(), text.into())),
+        Some(text) => Some((t!("Takeaway").into(), text.into())),
         None => Some(of_note(run, timed_notes.get(index)?)),
     }
 }

@@ -3,6 +3,8 @@
 
 use yew::prelude::*;
 
+use crate::app::rich_text::with_space;
+use crate::base::t;
 use crate::simulation::visible;
 
 use crate::app::browser::dom::root;
@@ -20,13 +22,13 @@ pub fn question_caption(page: &Page) -> Option<(String, String)> {
         ..
     } = page.teaching.asked.as_ref()?;
     if *phase != QuestionPhase::Decided {
-        return Some(("Your guess".into(), visible(&question.asks)));
+        return Some((t!("Your guess").into(), visible(&question.asks)));
     }
     let verdict = question.verdict(*given_answer);
     let title = match verdict.right {
-        Some(true) => "Correct".into(),
-        Some(false) => format!("Not quite. The answer: {}", verdict.answer),
-        None => format!("The answer: {}", verdict.answer),
+        Some(true) => t!("Correct").into(),
+        Some(false) => t!("Not quite. The answer: {answer}", answer = verdict.answer),
+        None => t!("The answer: {answer}", answer = verdict.answer),
     };
     Some((visible(&title), visible(&verdict.why)))
 }
@@ -37,8 +39,8 @@ pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let decided = asked.phase == QuestionPhase::Decided;
     let off = match asked.phase {
         QuestionPhase::Open => None,
-        QuestionPhase::Awaited => Some("the run is playing up to the answer"),
-        QuestionPhase::Decided => Some("the answer is already shown"),
+        QuestionPhase::Awaited => Some(t!("the run is playing up to the answer")),
+        QuestionPhase::Decided => Some(t!("the answer is already shown")),
     };
     let answer = |(index, answer): (usize, &crate::prediction::Answer)| {
         let is_given = asked.given_answer == Some(index);
@@ -50,12 +52,14 @@ pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
                 aria-disabled={off.is_some().to_string()} onclick={press(dispatch, action, off)}>
                 <kbd translate="no">{ index + 1 }</kbd>
                 <span>{ visible(&answer.text) }</span>
-                if right { <b role="img" aria-label="right">{ "✓" }</b> }
+                if right { <b role="img" aria-label={t!("answer" @ "right")}>{ "✓" }</b> }
             </button>
         }
     };
     let answers = asked.question.answers.iter().enumerate().map(answer);
-    Some(html! { <div class="answers" role="group" aria-label="Answers">{ for answers }</div> })
+    Some(
+        html! { <div class="answers" role="group" aria-label={t!("Answers")}>{ for answers }</div> },
+    )
 }
 
 /// Draws the answers as text for screen readers.
@@ -63,7 +67,13 @@ pub fn spoken_answers(page: &Page) -> Option<Html> {
     let asked = page.teaching.asked.as_ref();
     let open = asked.filter(|asked| asked.phase == QuestionPhase::Open)?;
     let answers = open.question.answers.iter().enumerate();
-    let answers = answers.map(|(index, answer)| format!("{}: {}. ", index + 1, answer.text));
+    let answers = answers.map(|(index, answer)| {
+        with_space(&t!(
+            "{label}: {text}.",
+            label = index + 1,
+            text = answer.text
+        ))
+    });
     Some(html! { <p>{ visible(&answers.collect::<String>()) }</p> })
 }
 
@@ -71,8 +81,11 @@ pub fn spoken_answers(page: &Page) -> Option<Html> {
 pub fn continue_button(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let asked = page.teaching.asked.as_ref()?;
     let (word, title) = match asked.phase {
-        QuestionPhase::Open => ("Show me", "Skip the question and see what happens (N)"),
-        _ => ("Next", "Continue (N)"),
+        QuestionPhase::Open => (
+            t!("Show me"),
+            t!("Skip the question and see what happens (N)"),
+        ),
+        _ => (t!("Next"), t!("Continue (N)")),
     };
     let onclick = press(dispatch, Action::Lesson(LessonAction::Next), None);
     Some(html! { <button type="button" class="next" {title} {onclick}>{ word }</button> })
@@ -84,7 +97,7 @@ pub fn quiz_switch(page: &Page, dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::SetQuiz(!is_on)), None);
     html! {
         <button type="button" aria-pressed={is_on.to_string()}
-            title="Pause before each key event and ask me to predict it" {onclick}>{ "Quiz me" }</button>
+            title={t!("Pause before each key event and ask me to predict it")} {onclick}>{ t!("Quiz me") }</button>
     }
 }
 

@@ -6,7 +6,9 @@ use std::ops::Range;
 
 use yew::prelude::*;
 
-use crate::base::{ProcessId, hundredths, shorten, shorten_name};
+use crate::app::rich_text::with_space;
+use crate::base::i18n::add_sentence;
+use crate::base::{ProcessId, hundredths, shorten, shorten_name, t};
 use crate::history::Run;
 use crate::simulation::Millis;
 use crate::view::ledger::{Ledger, Operation, window_of};
@@ -24,10 +26,10 @@ const NAMES: f64 = 64.0;
 fn outcome(operation: &Operation) -> String {
     match (operation.answer, operation.ended) {
         (Some(Answer::Number(Some(number))), _) => number.to_string(),
-        (Some(Answer::Number(None)), _) => "nothing".into(),
-        (Some(Answer::Done), _) => "done".into(),
-        (None, Some(_)) => "failed".into(),
-        (None, None) => "pending".into(),
+        (Some(Answer::Number(None)), _) => t!("result" @ "nothing").into(),
+        (Some(Answer::Done), _) => t!("done").into(),
+        (None, Some(_)) => t!("failed").into(),
+        (None, None) => t!("pending").into(),
     }
 }
 
@@ -78,15 +80,15 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         html! {
             <li data-client={name.to_string()}>
                 <b>{ shorten_name(name, 6) }</b>
-                <svg role="img" aria-label={format!("Operations, latest first: {}", described.join("; "))}>{ for of_client().map(bar) }</svg>
+                <svg role="img" aria-label={t!("Operations, latest first: {operations}", operations = described.join("; "))}>{ for of_client().map(bar) }</svg>
             </li>
         }
     };
     html! {
         if !clients.is_empty() {
             <div class={classes!("clients", (clients.len() > 4).then_some("many"))}>
-                <p aria-hidden="true"><b>{ "Clients’ requests and replies" }</b>{ "time →" }</p>
-                <ul aria-label="Clients">{ for clients.iter().map(lane) }</ul>
+                <p aria-hidden="true"><b>{ t!("Clients’ requests and replies") }</b>{ t!("time →") }</p>
+                <ul aria-label={t!("Clients")}>{ for clients.iter().map(lane) }</ul>
             </div>
         }
     }
@@ -142,7 +144,7 @@ fn operation_bar(
     let label = label.or(is_beside.then_some(brief));
     html! {
         <g key={index} class={classes!(state, is_read.then_some("read"))}>
-            <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
+            <title>{ t!("{operation}, sent at {time}", operation = whole, time = cluster.moment(operation.asked)) }</title>
             <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
             <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="6" />
             <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
@@ -159,55 +161,58 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
         .filter_map(|&index| ledger.operations.get(index))
         .map(|operation| {
             let client = shorten_name(&run.scenario().setup.spec(operation.client).name, 12);
-            format!("{client}’s “{}”", describe(run, operation))
+            t!(
+                "{client}’s “{operation}”",
+                operation = describe(run, operation)
+            )
         });
     let (linearizable, mut says) = match ledger.verdict {
         Linearizability::Violated => {
-            let wrong = conflict.next().unwrap_or_default();
-            let others: Vec<String> = conflict.take(MAX_DESCRIBED).collect();
-            let says = match others.is_empty() {
-                true => format!("✗ Not linearizable: no order of the commands explains {wrong}."),
-                false => format!(
-                    "✗ Not linearizable: {wrong} conflicts with {}.",
-                    others.join(" and ")
-                ),
+            let operation = conflict.next().unwrap_or_default();
+            let others = conflict
+                .take(MAX_DESCRIBED)
+                .reduce(|list, last| t!("{list} and {last}"));
+            let says = match others {
+                None => t!("✗ Not linearizable: no order of the commands explains {operation}."),
+                Some(others) => t!("✗ Not linearizable: {operation} conflicts with {others}."),
             };
             (Some("false"), says)
         }
         _ if !has_clients(run) => (None, String::new()),
         Linearizability::Holds if trouble.0 => (
             Some("so-far"),
-            "No reply has revealed the violation yet.".into(),
+            t!("No reply has revealed the violation yet.").into(),
         ),
         Linearizability::Holds => (
             Some("true"),
-            "✓ The replies are linearizable, as if from one server.".into(),
+            t!("✓ The replies are linearizable, as if from one server.").into(),
         ),
         Linearizability::Unknown => (
             Some("unknown"),
-            "Linearizability unknown: too many concurrent commands.".into(),
+            t!("Linearizability unknown: too many concurrent commands.").into(),
         ),
         Linearizability::Unchecked if ledger.has_bare_replies => {
-            (None, "Linearizability unchecked.".into())
+            (None, t!("Linearizability unchecked.").into())
         }
         // Show this line from the first operation on, so that the first reply does not shift the layout.
         Linearizability::Unchecked if !ledger.operations.is_empty() => {
-            (None, "Linearizability: no result to check yet.".into())
+            (None, t!("Linearizability: no result to check yet.").into())
         }
         Linearizability::Unchecked => (None, String::new()),
     };
     if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies && has_clients(run) {
-        says += " Replies that say only “done” have no result to check.";
+        add_sentence(
+            &mut says,
+            t!("Replies that say only “done” have no result to check."),
+        );
     }
     for command in ledger.overflows.iter().rev().take(MAX_DESCRIBED) {
-        says += &format!(
-            " “{}” overflowed and had no effect.",
-            shorten(run.cluster().text(*command), 60)
-        );
+        let command = shorten(run.cluster().text(*command), 60);
+        add_sentence(&mut says, &t!("“{command}” overflowed and had no effect."));
     }
     html! {
         <p class="sees" data-linearizable={linearizable}>
-            if let Some(conflict) = trouble.1 { <b class="wrong">{ "✗ " }{ conflict }{ " " }</b> }
+            if let Some(conflict) = trouble.1 { <b class="wrong">{ "✗ " }{ with_space(&conflict) }</b> }
             { says }
         </p>
     }

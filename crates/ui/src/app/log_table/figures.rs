@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::protocol::Kind;
 use crate::scenario::guide::Figure;
 
@@ -17,19 +18,20 @@ const LEFT: usize = 60;
 pub fn figure(figure: Figure) -> Html {
     let (description, drawing) = match figure {
         Figure::Roles => (
-            "One server is a proposer, an acceptor and a learner.",
+            t!("One server is a proposer, an acceptor and a learner."),
             roles(),
         ),
         Figure::FourDelays => (
-            "The first command takes four delays: Prepare, Promise, Accept and Accepted.",
-            delays(40, "First command: 4 delays", &ROUND),
+            t!("The first command takes four delays: Prepare, Promise, Accept and Accepted."),
+            delays(40, t!("First command: 4 delays"), &ROUND),
         ),
         Figure::TwoDelays => (
-            "The first command takes four delays. The next takes two: Accept and Accepted.",
-            delays(0, "First command: 4 delays", &ROUND)
-                + &delays(88, "Next command: 2 delays", &ROUND[2..]),
+            t!("The first command takes four delays. The next takes two: Accept and Accepted."),
+            delays(0, t!("First command: 4 delays"), &ROUND)
+                + &delays(88, t!("Next command: 2 delays"), &ROUND[2..]),
         ),
     };
+    let description = escaped(description);
     let svg = format!(
         r#"<svg class="idea" viewBox="0 0 364 172" role="img" aria-label="{description}">{drawing}</svg>"#
     );
@@ -37,15 +39,17 @@ pub fn figure(figure: Figure) -> Html {
 }
 
 fn roles() -> String {
-    let mut svg = String::from(
-        r#"<circle cx="62" cy="86" r="42"/><text class="name" x="62" y="91">server</text>"#,
+    let mut svg = format!(
+        r#"<circle cx="62" cy="86" r="42"/><text class="name" x="62" y="91">{}</text>"#,
+        escaped(t!("server"))
     );
     let roles = [
-        ("proposer", "asks for votes"),
-        ("acceptor", "promises and votes"),
-        ("learner", "learns what is chosen"),
+        (t!("proposer"), t!("asks for votes")),
+        (t!("acceptor"), t!("promises and votes")),
+        (t!("learner"), t!("learns what is chosen")),
     ];
     for ((role, job), y) in roles.into_iter().zip([32, 86, 140]) {
+        let (role, job) = (escaped(role), escaped(job));
         let _ = write!(
             svg,
             r#"<g transform="translate(260 {y})"><path class="lane" d="M-84 0L-156 {}"/><rect x="-84" y="-22" width="168" height="44" rx="9"/><text class="name" y="-3">{role}</text><text y="14">{job}</text></g>"#,
@@ -57,8 +61,9 @@ fn roles() -> String {
 
 /// Draws messages that go back and forth between the leader and its followers, each one delay wide.
 fn delays(top: usize, title: &str, messages: &[Kind]) -> String {
+    let [title, leader, followers] = [title, t!("leader"), t!("followers")].map(escaped);
     let mut svg = format!(
-        r#"<g transform="translate({LEFT} {top})"><text class="name start" y="13">{title}</text><text x="-30" y="28">leader</text><text x="-30" y="78">followers</text><path class="lane" d="M0 24h300M0 74h300"/>"#
+        r#"<g transform="translate({LEFT} {top})"><text class="name start" y="13">{title}</text><text x="-30" y="28">{leader}</text><text x="-30" y="78">{followers}</text><path class="lane" d="M0 24h300M0 74h300"/>"#
     );
     for (index, kind) in messages.iter().enumerate() {
         let (x, flip) = (
@@ -72,4 +77,11 @@ fn delays(top: usize, title: &str, messages: &[Kind]) -> String {
         );
     }
     svg + "</g>"
+}
+
+/// Escapes a translation, which may contain any character, for an attribute or a text of the markup.
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('"', "&quot;")
 }

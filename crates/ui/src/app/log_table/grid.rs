@@ -3,6 +3,8 @@
 
 use yew::prelude::*;
 
+use crate::base::t;
+
 /// The parts of a table. `draw` adds a first column, for the acceptors' names.
 #[derive(Default)]
 pub struct Grid {
@@ -36,7 +38,7 @@ impl Grid {
 pub fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     html! {
         <tr class={classes!(class, (!is_up).then_some("down"))}>
-            <th scope="row" aria-label={(!is_up).then(|| format!("{name}, down"))}><span translate="no">{ &name }</span></th>
+            <th scope="row" aria-label={(!is_up).then(|| t!("{name}, down"))}><span translate="no">{ &name }</span></th>
             { cells }
         </tr>
     }

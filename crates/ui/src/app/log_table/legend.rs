@@ -6,6 +6,8 @@ use crate::app::log_table::TablePlace;
 use crate::app::state::{Action, Build, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::drawing::markup;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::view::profile::Symbol;
 
 /// Draws the row, if the protocol has a legend. The row keeps its height while the legend is empty.
@@ -14,11 +16,11 @@ pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
         return Html::default();
     }
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
-        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ markup(&symbol.draw()) }</svg>{ means }</li> }
+        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ markup(&symbol.draw()) }</svg>{ translate(means) }</li> }
     };
     html! {
         <div class="legend">
-            <ul aria-label="Legend">{ for page.forecast().legend.iter().map(entry) }</ul>
+            <ul aria-label={t!("Legend")}>{ for page.forecast().legend.iter().map(entry) }</ul>
             { diagram_switch(page, dispatch) }
             { table_switch(page, dispatch, place) }
         </div>
@@ -40,7 +42,7 @@ fn diagram_switch(page: &Page, dispatch: &Dispatch) -> Option<Html> {
         None,
     );
     Some(
-        html! { <button type="button" class="roomy" aria-pressed={is_open.to_string()} {onclick}>{ "Diagram" }</button> },
+        html! { <button type="button" class="roomy" aria-pressed={is_open.to_string()} {onclick}>{ t!("Diagram") }</button> },
     )
 }
 
@@ -65,6 +67,6 @@ fn table_switch(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Option<H
     };
     let onclick = press(dispatch, Action::View(action), None);
     Some(
-        html! { <button type="button" aria-pressed={is_pressed.to_string()} title="Each acceptor’s promises and votes, by ballot" {onclick}>{ "Table" }</button> },
+        html! { <button type="button" aria-pressed={is_pressed.to_string()} title={t!("Each acceptor’s promises and votes, by ballot")} {onclick}>{ t!("Table") }</button> },
     )
 }

@@ -15,6 +15,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::log_room::Room;
 use crate::app::state::{Build, CoursePosition, Dispatch, Page};
+use crate::base::t;
 use crate::history::Run;
 use crate::view::ledger::Ledger;
 
@@ -105,7 +106,7 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
         <div {class} ref={place}>
             <div class="canvas"><Stage ..props.clone() /></div>
             <div class="ledger">
-                <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">
+                <div class="sheets" role="group" aria-label={t!("Replicated log and clients")} tabindex="0">
                     if let Some(drawn) = page.shown_by_note().and_then(|it| it.figure) {
                         { figure(drawn) }
                     } else {

@@ -8,8 +8,9 @@ use yew::prelude::*;
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, Dialog, Dispatch, NarrateAction, Page, TeachAction};
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{close_button, plain_button, press};
 use crate::app::widgets::dialog::open;
+use crate::base::t;
 use crate::history::{Position, Run};
 use crate::scenario::Anchor;
 
@@ -44,33 +45,34 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
         );
         Callback::from(move |_: Event| dispatch.dispatch(Action::Narrate(action.clone())))
     };
-    let trim = |names, anchor, moment, action| trim(run, dispatch, names, (anchor, moment), action);
+    let trim =
+        |is_start, anchor, moment, action| trim(run, dispatch, is_start, (anchor, moment), action);
     html! {
         <section class="card inspector narration" aria-labelledby="narration-title">
             <header>
-                <h2 id="narration-title">{ "Notes" }</h2>
-                <button type="button" class="icon" aria-label="Close the notes" onclick={onclose}>{ "×" }</button>
+                <h2 id="narration-title">{ t!("Notes") }</h2>
+                { close_button(t!("Close the notes").into(), onclose) }
             </header>
             <label class="field">
-                <span>{ "Title" }</span>
+                <span>{ t!("Title") }</span>
                 <input type="text" dir="auto" autocomplete="off" value={narration.title.clone()}
-                    placeholder={run.scenario().title.clone()} {oninput} />
+                    placeholder={run.scenario().shown_title().to_owned()} {oninput} />
             </label>
             <div class="actions">
-                <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ "Preview and share" }</button>
-                <button type="button" onclick={press(dispatch, Action::Teach(TeachAction::Present(true)), None)}>{ "Present" }</button>
+                <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ t!("Preview and share") }</button>
+                { plain_button(t!("Present").into(), press(dispatch, Action::Teach(TeachAction::Present(true)), None)) }
             </div>
             <div class="actions">
-                { trim(["Start here", "start"], narration.start.as_ref(), stops.start, NarrateAction::TrimStart) }
-                { trim(["End here", "end"], narration.end.as_ref(), stops.end, NarrateAction::TrimEnd) }
+                { trim(true, narration.start.as_ref(), stops.start, NarrateAction::TrimStart) }
+                { trim(false, narration.end.as_ref(), stops.end, NarrateAction::TrimEnd) }
             </div>
             if order.is_empty() {
-                <p>{ "Without notes, the key events narrate this run. Go to a moment and choose Add note." }</p>
+                <p>{ t!("Without notes, the key events narrate this run. Go to a moment and choose Add note.") }</p>
             } else {
                 <ol>{ for order.into_iter().map(|index| note(page, run, dispatch, index)) }</ol>
                 <label class="check">
                     <input type="checkbox" checked={!narration.notes_only} {onchange} />
-                    <span>{ "Narrate between my notes" }</span>
+                    <span>{ t!("Narrate between my notes") }</span>
                 </label>
             }
         </section>
@@ -84,14 +86,18 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
 fn trim(
     run: &Run,
     dispatch: &Dispatch,
-    [here, end]: [&str; 2],
+    is_start: bool,
     (anchor, moment): (Option<&Anchor>, Option<Position>),
     action: fn(bool) -> NarrateAction,
 ) -> Html {
-    let label = match (anchor, moment) {
-        (None, _) => here.to_owned(),
-        (_, Some(at)) => format!("Clear the {end} at {}", run.cluster().moment(at.time)),
-        (_, None) => format!("⚠ Clear the {end}: its event no longer happens"),
+    let time = moment.map(|at| run.cluster().moment(at.time));
+    let label = match (anchor, time) {
+        (None, _) if is_start => t!("Start here").into(),
+        (None, _) => t!("End here").into(),
+        (_, Some(time)) if is_start => t!("Clear the start at {time}"),
+        (_, Some(time)) => t!("Clear the end at {time}"),
+        (_, None) if is_start => t!("⚠ Clear the start: its event no longer happens").into(),
+        (_, None) => t!("⚠ Clear the end: its event no longer happens").into(),
     };
-    html! { <button type="button" onclick={narrate(dispatch, action(anchor.is_none()))}>{ label }</button> }
+    plain_button(label.into(), narrate(dispatch, action(anchor.is_none())))
 }

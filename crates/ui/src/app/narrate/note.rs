@@ -6,8 +6,9 @@ use yew::prelude::*;
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, Build, Dispatch, NarrateAction, Page};
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{plain_button, press};
 use crate::app::widgets::choice::Choice;
+use crate::base::t;
 use crate::history::Run;
 use crate::scenario::{EventNote, Subject};
 use crate::simulation::{Names, shorten};
@@ -41,10 +42,12 @@ pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) ->
     let (note, moment) = (&narration.notes[index], stops.moments[index]);
     let is_from_other_branch = stops.from_other_branch.contains(&index);
     let when = match moment {
-        Some(_) if is_from_other_branch => "⚠ Written for a different sequence of events".into(),
+        Some(_) if is_from_other_branch => {
+            t!("⚠ Written for a different sequence of events").into()
+        }
         Some(at) if stops.shows(at) => run.cluster().moment(at.time),
-        Some(at) => format!("{}, trimmed off", run.cluster().moment(at.time)),
-        None => "⚠ Its event no longer happens".into(),
+        Some(at) => t!("{time}, trimmed off", time = run.cluster().moment(at.time)),
+        None => t!("⚠ Its event no longer happens").into(),
     };
     let class = (moment.is_none() || is_from_other_branch).then_some("flagged");
     if page.notes.selected != Some(index) {
@@ -65,22 +68,22 @@ pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) ->
     };
     let is_here = moment.is_some_and(|at| at.steps == run.cursor().steps);
     let confirms = is_here && is_from_other_branch;
-    let off = (is_here && !confirms).then_some("go to another moment first");
+    let off = (is_here && !confirms).then_some(t!("go to another moment first"));
     let onmove = press(dispatch, Action::Narrate(NarrateAction::Move(index)), off);
     let ondelete = narrate_and_focus(dispatch, NarrateAction::Delete(index), ".add-note");
     html! {
         <li key={index} class={classes!("selected", class)}>
-            <small>{ when }{ " · plain text" }</small>
-            <textarea aria-label="Note" rows="3" dir="auto" value={note.text.clone()} oninput={typed(NarrateAction::SetText)} />
+            <small>{ when }{ " · " }{ t!("plain text") }</small>
+            <textarea aria-label={t!("Note")} rows="3" dir="auto" value={note.text.clone()} oninput={typed(NarrateAction::SetText)} />
             <label class="field">
-                <span>{ "Heading" }</span>
-                <input type="text" dir="auto" autocomplete="off" placeholder="optional" value={note.title.clone()}
+                <span>{ t!("Heading") }</span>
+                <input type="text" dir="auto" autocomplete="off" placeholder={t!("optional")} value={note.title.clone()}
                     oninput={typed(NarrateAction::SetHeading)} />
             </label>
             { pointer(run, dispatch, index, note, is_here) }
             <div class="actions">
-                <button type="button" aria-disabled={off.is_some().to_string()} title={off} onclick={onmove}>{ if confirms { "Mark as true here" } else { "Move here" } }</button>
-                <button type="button" onclick={ondelete}>{ "Delete" }</button>
+                <button type="button" aria-disabled={off.is_some().to_string()} title={off} onclick={onmove}>{ if confirms { t!("Mark as true here") } else { t!("Move here") } }</button>
+                { plain_button(t!("Delete").into(), ondelete) }
             </div>
         </li>
     }
@@ -114,11 +117,11 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
     };
     let options = subjects.iter().enumerate();
     let options = options.map(|(place, it)| (place.to_string().into(), label(it).into()));
-    let options: Vec<_> = [("".into(), "nothing".into())]
+    let options: Vec<_> = [("".into(), t!("points at" @ "nothing").into())]
         .into_iter()
         .chain(
             Page::has_ballot_table(run.scenario())
-                .then(|| (TABLE.into(), "the ballot table".into())),
+                .then(|| (TABLE.into(), t!("the ballot table").into())),
         )
         .chain(options)
         .collect();
@@ -142,5 +145,5 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
             subject.cloned(),
         )));
     });
-    html! { <Choice label="Points at" {options} {value} {onchoose} /> }
+    html! { <Choice label={t!("Points at")} {options} {value} {onchoose} /> }
 }

@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
-use crate::base::shorten;
+use crate::base::{shorten, t};
 use crate::history::{Run, RunId};
 use crate::record::event_name;
 use crate::simulation::Event as RunEvent;
@@ -109,19 +109,19 @@ fn Drawn(props: &EventListProps) -> Html {
     html! {
         <section class="log" aria-labelledby="log-title">
             <header>
-                <h2 id="log-title" class="unseen">{ "Events" }</h2>
+                <h2 id="log-title" class="unseen">{ t!("Events") }</h2>
                 { filter(&word) }
                 if !wanted.is_empty() {
-                    <span class="count" role="status">{ format!("{} of {total}", rows.len()) }</span>
+                    <span class="count" role="status">{ t!("{number} of {count}", number = rows.len(), count = total) }</span>
                 }
             </header>
             if rows.is_empty() && startup.is_empty() {
                 <p class="nothing">{ why_empty(run, total) }</p>
             }
             { more(before, &onmore) }
-            <ol ref={list} {onscroll} aria-label="Events">
+            <ol ref={list} {onscroll} aria-label={t!("Events")}>
                 if !startup.is_empty() {
-                    <li class="startup">{ "At startup" }<samp translate="no">{ startup.join("\n") }</samp></li>
+                    <li class="startup">{ t!("At startup") }<samp translate="no">{ startup.join("\n") }</samp></li>
                 }
                 { drawn.draw(&rows[part]) }
             </ol>
@@ -173,7 +173,7 @@ fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<E
 fn filter(word: &UseStateHandle<String>) -> Html {
     let (value, word) = ((**word).clone(), word.setter());
     let oninput = on_typed(move |typed| word.set(typed));
-    html! { <input type="search" aria-label="Filter events" placeholder="filter: a name, a ballot, a word" {value} {oninput} /> }
+    html! { <input type="search" aria-label={t!("Filter events")} placeholder={t!("filter: a name, a ballot, a word")} {value} {oninput} /> }
 }
 
 /// Returns how many past rows to render in a list of this height.
@@ -189,11 +189,11 @@ fn rows_back(mode: Mode, height: i32) -> usize {
 /// Explains why the list is empty. `total` is the number of rows without the filter.
 fn why_empty(run: &Run, total: usize) -> &'static str {
     if total > 0 {
-        return "No event matches.";
+        return t!("No event matches.");
     }
     match run.next_due() {
-        Some(_) => "Nothing has happened yet. Press Play or Step.",
-        None => "Nothing has happened yet. Propose a value to begin.",
+        Some(_) => t!("Nothing has happened yet. Press Play or Step."),
+        None => t!("Nothing has happened yet. Propose a value to begin."),
     }
 }
 
@@ -202,7 +202,7 @@ fn more(hidden: usize, onclick: &Callback<MouseEvent>) -> Html {
     match hidden {
         0 => Html::default(),
         _ => html! {
-            <button type="button" class="more" {onclick}>{ format!("Show {hidden} more event{}", if hidden == 1 { "" } else { "s" }) }</button>
+            <button type="button" class="more" {onclick}>{ t!("Show {count} more event" | "Show {count} more events", count = hidden) }</button>
         },
     }
 }
@@ -258,7 +258,10 @@ impl Rows<'_> {
             Vec::from_iter(rows.iter().filter_map(|row| tick_of(row.1))),
         );
         let label = if ticks.is_empty() {
-            format!("{} messages had no effect", rows.len())
+            t!(
+                "{count} message had no effect" | "{count} messages had no effect",
+                count = rows.len()
+            )
         } else {
             crate::Active::describe_ticks(self.run.cluster(), &ticks)
         };
@@ -300,7 +303,7 @@ impl Rows<'_> {
                         <>{ for output(&event.fact).iter().map(|line| html! { <samp translate="no">{ shorten(line, MAX_OUTPUT) }</samp> }) }</>
                         if let Some(wrong) = wrong { { format!(" ✗ {}", wrong.title) } }
                     </span>
-                    if ahead { <span class="unseen">{ ", in the future" }</span> }
+                    if ahead { <span class="unseen">{ t!("{event}, in the future", event = "") }</span> }
                 </button>
             </li>
         }

@@ -3,6 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::base::{t, tp};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Phrase};
 
@@ -25,14 +26,14 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
     let count = cluster.count_under_way();
     html! {
         <section class="in-flight" aria-labelledby="in-flight-title">
-            <h2 id="in-flight-title">{ format!("In flight: {count}") }</h2>
+            <h2 id="in-flight-title">{ t!("In flight: {count}") }</h2>
             if count == 0 {
-                <p class="nothing">{ "No message is in flight." }</p>
+                <p class="nothing">{ t!("No message is in flight.") }</p>
             } else if count > MAX_DRAWN_MESSAGES {
-                <p class="nothing">{ format!("Showing the next {MAX_DRAWN_MESSAGES} to arrive.") }</p>
+                <p class="nothing">{ t!("Showing the next {count} to arrive.", count = MAX_DRAWN_MESSAGES) }</p>
             }
             // The list is focusable so that it can be scrolled with the keyboard.
-            <ul aria-label="Messages in flight" tabindex="0">
+            <ul aria-label={t!("Messages in flight")} tabindex="0">
                 { for messages.map(|envelope| {
                     let message = &envelope.message;
                     html! {
@@ -44,12 +45,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
                             data-to={name(envelope.to)}>
                             <span class="route">{ format!("{} → {}", setup.spec(envelope.from).shown(), setup.spec(envelope.to).shown()) }</span>
                             { look.phrase(&Phrase(vec![look.names.message(message)])) }
-                            <span class="at">
-                                { match envelope.held {
-                                    true => "held".to_owned(),
-                                    false => format!("arrives at {} ms", envelope.arrives),
-                                } }
-                            </span>
+                            <span class="at">{ arrival(envelope) }</span>
                             { more(page, dispatch, cluster, envelope, &look) }
                         </li>
                     }
@@ -84,10 +80,7 @@ pub fn sync(run: &Run, list: &Element, entries: &Entries) {
             &[("data-message", kind), ("data-from", from), ("data-to", to)],
         );
         let what = Phrase(vec![look.names.message(&envelope.message)]);
-        let when = match envelope.held {
-            true => "held".to_owned(),
-            false => format!("arrives at {} ms", envelope.arrives),
-        };
+        let when = arrival(envelope);
         entry.set_text_content(Some(&format!("{from} → {to} {what} {when}")));
         Some(entry)
     });
@@ -96,14 +89,16 @@ pub fn sync(run: &Run, list: &Element, entries: &Entries) {
 /// Describes a message with its sender and recipient.
 fn describe(look: &Look, envelope: &Envelope) -> Phrase {
     let name = |id| look.names.process(id);
-    Phrase(vec![
-        look.names.message(&envelope.message),
-        ", ".into(),
-        name(envelope.from),
-        " → ".into(),
-        name(envelope.to),
-        if envelope.copy { ", a duplicate" } else { "" }.into(),
-    ])
+    let message = tp!(
+        "{message}, {from} → {to}",
+        message = look.names.message(&envelope.message),
+        from = name(envelope.from),
+        to = name(envelope.to)
+    );
+    match envelope.copy {
+        true => tp!("{message}, a duplicate"),
+        false => message,
+    }
 }
 
 /// Draws the button that reveals a message's actions. They are hidden at first, because the list may be long.
@@ -123,10 +118,18 @@ fn more(
     };
     html! {
         <>
-            <button type="button" aria-label={format!("Actions for {}", describe(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Actions" }</button>
+            <button type="button" aria-label={t!("Actions for {message}", message = describe(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ t!("Actions") }</button>
             if open {
                 { message_actions(cluster, dispatch, envelope) }
             }
         </>
+    }
+}
+
+/// Says when a message arrives.
+fn arrival(envelope: &Envelope) -> String {
+    match envelope.held {
+        true => t!("held").into(),
+        false => t!("arrives at {time} ms", time = envelope.arrives),
     }
 }

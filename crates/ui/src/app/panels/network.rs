@@ -3,6 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
 
 use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, Page};
@@ -15,15 +16,15 @@ const LONGEST: u32 = 400;
 pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Html {
     html! {
         if page.is_manual() {
-            <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
+            <p>{ t!("Manual delivery is on: no message arrives until you deliver it, and no time passes.") }</p>
             <div class="actions">
-                { button(dispatch, Action::Delivery(DeliveryAction::Timed), None, "Turn off manual delivery".into(), None) }
+                { button(dispatch, Action::Delivery(DeliveryAction::Timed), None, t!("Turn off manual delivery").into(), None) }
             </div>
         } else {
             { sliders(cluster, dispatch) }
             <div class="actions">
-                { command_button(cluster, dispatch, Command::Hold { message: None }, "Hold all messages") }
-                { command_button(cluster, dispatch, Command::Release { message: None }, "Release all messages") }
+                { command_button(cluster, dispatch, Command::Hold { message: None }, t!("Hold all messages")) }
+                { command_button(cluster, dispatch, Command::Release { message: None }, t!("Release all messages")) }
             </div>
         }
     }
@@ -54,10 +55,10 @@ fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
     let most = set(|most, (shortest, _)| delay(shortest.min(most), most));
     html! {
         <div class="sliders">
-            <Slider label="Loss" unit="%" most={100} value={percent(network.loss)} onset={loss} />
-            <Slider label="Duplication" unit="%" most={100} value={percent(network.duplicate)} onset={duplicate} />
-            <Slider label="Shortest delay" unit="ms" most={LONGEST} value={shortest} onset={least} />
-            <Slider label="Longest delay" unit="ms" most={LONGEST} value={longest} onset={most} />
+            <Slider label={t!("Loss")} unit="%" most={100} value={percent(network.loss)} onset={loss} />
+            <Slider label={t!("Duplication")} unit="%" most={100} value={percent(network.duplicate)} onset={duplicate} />
+            <Slider label={t!("Shortest delay")} unit="ms" most={LONGEST} value={shortest} onset={least} />
+            <Slider label={t!("Longest delay")} unit="ms" most={LONGEST} value={longest} onset={most} />
         </div>
     }
 }

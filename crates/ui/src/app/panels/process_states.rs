@@ -3,7 +3,10 @@
 use yew::prelude::*;
 
 use crate::app::look::Look;
+use crate::app::rich_text::with_label;
 use crate::app::state::Page;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::simulation::Phrase;
 use crate::view::counts::Counts;
 
@@ -30,13 +33,13 @@ pub fn process_states(page: &Page) -> Html {
             html! {
                 <li class={new.then_some("new")}>
                     { look.phrase(line) }
-                    if new { <span class="by">{ " ◂ new" }</span> }
+                    if new { <span class="by">{ " ◂ " }{ t!("new") }</span> }
                 </li>
             }
         };
         let gone = old.iter().filter(|text| !texts.contains(text));
-        let gone = gone.map(|text| html! { <li class="gone"><span class="unseen">{ "removed: " }</span><s translate="no">{ text }</s></li> });
-        let roles: Vec<&str> = setup.spec(id).roles.names().collect();
+        let gone = gone.map(|text| html! { <li class="gone"><span class="unseen">{ with_label(t!("removed"), "") }</span><s translate="no">{ text }</s></li> });
+        let roles: Vec<&str> = setup.spec(id).roles.names().map(translate).collect();
         html! {
             <tr key={id.0} data-holds={setup.spec(id).name.to_string()}>
                 <th scope="row">
@@ -44,17 +47,17 @@ pub fn process_states(page: &Page) -> Html {
                     <span class="roles">{ roles.join(", ") }</span>
                 </th>
                 <td>
-                    if lines.is_empty() && old.is_empty() { <span class="roles">{ "nothing yet" }</span> }
+                    if lines.is_empty() && old.is_empty() { <span class="roles">{ t!("nothing yet") }</span> }
                     <ul>{ for lines.iter().zip(&texts).map(line) }{ for gone }</ul>
                 </td>
             </tr>
         }
     };
     html! {
-        <section class="holdings" aria-label="State" tabindex="0">
+        <section class="holdings" aria-label={t!("State")} tabindex="0">
             <table>
-                <caption class="unseen">{ "The state of every process" }</caption>
-                <thead class="unseen"><tr><th scope="col">{ "Process" }</th><th scope="col">{ "State" }</th></tr></thead>
+                <caption class="unseen">{ t!("The state of every process") }</caption>
+                <thead class="unseen"><tr><th scope="col">{ t!("Process") }</th><th scope="col">{ t!("State") }</th></tr></thead>
                 <tbody>{ for cluster.processes().map(row) }</tbody>
             </table>
             { run.built_in().map(statistics) }
@@ -75,16 +78,16 @@ fn statistics(run: &paxos_scenario::history::Run) -> Html {
     });
     html! {
         <>
-            <h3>{ "Statistics" }</h3>
+            <h3>{ t!("Statistics") }</h3>
             <dl class="counts">
                 { for kinds }
-                { count("delivered".into(), counts.delivered.to_string()) }
-                { count("lost".into(), counts.lost.to_string()) }
-                { count("duplicated".into(), counts.doubled.to_string()) }
-                { count("message delays until chosen".into(), chain(counts.to_choice)) }
-                { count("message delays until learned".into(), chain(counts.to_knowledge)) }
+                { count(t!("delivered").into(), counts.delivered.to_string()) }
+                { count(t!("lost").into(), counts.lost.to_string()) }
+                { count(t!("duplicated").into(), counts.doubled.to_string()) }
+                { count(t!("message delays until chosen").into(), chain(counts.to_choice)) }
+                { count(t!("message delays until learned").into(), chain(counts.to_knowledge)) }
             </dl>
-            <p class="roles">{ "Message delays count the longest chain of messages in which each one caused the next." }</p>
+            <p class="roles">{ t!("Message delays count the longest chain of messages in which each one caused the next.") }</p>
         </>
     }
 }

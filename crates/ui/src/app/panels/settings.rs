@@ -5,7 +5,10 @@ use yew::prelude::*;
 use super::network::network;
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, Timing};
+use crate::app::widgets::buttons::close_button;
 use crate::app::widgets::choice::Choice;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::simulation::{Millis, Setup};
 use crate::view::profile::{Setting, Target};
 
@@ -18,14 +21,14 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
     html! {
         <section class="card inspector settings" aria-labelledby="settings-title">
             <header>
-                <h2 id="settings-title">{ "Settings" }</h2>
-                <button type="button" class="icon" aria-label="Close the settings" onclick={onclose}>{ "×" }</button>
+                <h2 id="settings-title">{ t!("Settings") }</h2>
+                { close_button(t!("Close the settings").into(), onclose) }
             </header>
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
             { (PARTS.quorums)(run.cluster(), setup, dispatch) }
-            <h3>{ "Network" }</h3>
+            <h3>{ t!("Network") }</h3>
             { network(page, run.cluster(), dispatch) }
         </section>
     }
@@ -40,7 +43,7 @@ fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
             format!("{number}{}", setting.unit).into(),
         )
     };
-    let off = setting.off.map(|off| ("".into(), off.into()));
+    let off = setting.off.map(|off| ("".into(), translate(off).into()));
     let numbers = unlisted.iter().chain(setting.offered).map(option);
     let options: Vec<_> = off.into_iter().chain(numbers).collect();
     let (dispatch, before) = (dispatch.clone(), (Timing::of(setup), setup.extensions));
@@ -58,5 +61,5 @@ fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
         }));
     });
     let value = setting.value.map_or(String::new(), |it| it.to_string());
-    html! { <Choice label={setting.label} {value} {options} {onchoose} /> }
+    html! { <Choice label={translate(setting.label)} {value} {options} {onchoose} /> }
 }

@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::view::flights::CROWD;
 
 use super::message_entries::Entries;
@@ -62,8 +63,8 @@ fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
     }
     html! {
         <section class="in-flight unseen" aria-labelledby="in-flight-title">
-            <h2 id="in-flight-title">{ format!("In flight: {count}") }</h2>
-            <ul ref={list} aria-label="Messages in flight"></ul>
+            <h2 id="in-flight-title">{ t!("In flight: {count}") }</h2>
+            <ul ref={list} aria-label={t!("Messages in flight")}></ul>
         </section>
     }
 }

@@ -12,13 +12,15 @@ use crate::app::parts::PARTS;
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::widgets::buttons::press;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 
 /// All tabs, with their names.
 pub const TABS: [(Tab, &str); 4] = [
-    (Tab::Events, "Events"),
-    (Tab::Rules, "Rules"),
-    (Tab::Messages, "Messages"),
-    (Tab::State, "State"),
+    (Tab::Events, mark!("Events")),
+    (Tab::Rules, mark!("Rules")),
+    (Tab::Messages, mark!("Messages")),
+    (Tab::State, mark!("State")),
 ];
 
 /// Draws the tabs and the content of the selected one. `onshow` is called when the user clicks a tab.
@@ -60,7 +62,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
         html! {
             <button key={name} type="button" role="tab" id={format!("tab-{name}")} aria-controls="tab-panel"
                 aria-selected={here.to_string()} tabindex={if here { "0" } else { "-1" }} {onclick} {onkeydown}>
-                { name }
+                { translate(name) }
             </button>
         }
     };
@@ -68,9 +70,9 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
     let name = shown.map_or("", |index| TABS[index].1);
     html! {
         <div class="details">
-            <div class="tabs" role="tablist" aria-label="Details">{ for (0..TABS.len()).map(tab) }</div>
+            <div class="tabs" role="tablist" aria-label={t!("Details")}>{ for (0..TABS.len()).map(tab) }</div>
             if page.is_sandbox() {
-                <button type="button" class="icon closes" aria-label="Close the details" onclick={close}>{ "×" }</button>
+                <button type="button" class="icon closes" aria-label={t!("Close the details")} onclick={close}>{ "×" }</button>
             }
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.panels.tab {

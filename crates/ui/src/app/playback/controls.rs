@@ -3,8 +3,9 @@
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::app::rich_text::with_label;
 use crate::app::state::DeliveryAction;
-use crate::base::hundredths;
+use crate::base::{hundredths, t};
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
@@ -34,36 +35,36 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     );
     // A disabled button stays focusable, and its title says why it is disabled.
     let send = |action: Action, off: Option<&'static str>| press(dispatch, action, off);
-    let fresh = fresh.then_some("nothing has happened yet");
-    let start = start.then_some("this is the beginning");
-    let over = over.then_some("nothing is left to happen; propose a value, or restart");
+    let fresh = fresh.then_some(t!("nothing has happened yet"));
+    let start = start.then_some(t!("this is the beginning"));
+    let over = over.then_some(t!("nothing is left to happen; propose a value, or restart"));
     let playing = page.time.mode.is_playing();
     html! {
-        <div class="controls" role="group" aria-label="Time">
-            <button type="button" class={rewind.clone()} aria-label="Restart" title={fresh.unwrap_or("Start over with the same proposals")}
+        <div class="controls" role="group" aria-label={t!("Time")}>
+            <button type="button" class={rewind.clone()} aria-label={t!("Restart")} title={fresh.unwrap_or(t!("Start over with the same proposals"))}
                 aria-disabled={fresh.is_some().to_string()} onclick={send(Action::Time(TimeAction::Restart), fresh)}><svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9" /></svg></button>
-            <button type="button" class={rewind} aria-label="Step back" title={start.unwrap_or("Go back one event")}
+            <button type="button" class={rewind} aria-label={t!("Step back")} title={start.unwrap_or(t!("Go back one event"))}
                 aria-disabled={start.is_some().to_string()} onclick={send(Action::Time(TimeAction::StepBack), start)}>{ icon("M15 4L7 10l8 6zM4 4v12") }</button>
             if playing {
-                <button type="button" class="primary" aria-label="Pause" onclick={send(Action::Time(TimeAction::Pause), None)}>
-                    { icon("M6 4v12M14 4v12") }<span>{ "Pause" }</span>
+                <button type="button" class="primary" aria-label={t!("Pause")} onclick={send(Action::Time(TimeAction::Pause), None)}>
+                    { icon("M6 4v12M14 4v12") }<span>{ t!("Pause") }</span>
                 </button>
             } else {
-                <button type="button" class="primary" aria-label="Play" onclick={send(Action::Time(TimeAction::Play), over)}
+                <button type="button" class="primary" aria-label={t!("Play")} onclick={send(Action::Time(TimeAction::Play), over)}
                     aria-disabled={over.is_some().to_string()} title={over}>
-                    { icon("M6 4l10 6-10 6z") }<span>{ "Play" }</span>
+                    { icon("M6 4l10 6-10 6z") }<span>{ t!("Play") }</span>
                 </button>
             }
-            <button type="button" aria-label="Step" title={over.unwrap_or("Go to the next event")}
-                aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ "Step" }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
+            <button type="button" aria-label={t!("Step")} title={over.unwrap_or(t!("Go to the next event"))}
+                aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ t!("Step") }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
             if is_full_sandbox {
-                <button type="button" class="manual" aria-label="Manual delivery" aria-pressed={page.lists_next_actions().to_string()}
-                    title="Be the network: no message arrives until you deliver it (H)"
-                    onclick={send(toggle_manual_delivery(page), None)}>{ "Manual" }</button>
+                <button type="button" class="manual" aria-label={t!("Manual delivery")} aria-pressed={page.lists_next_actions().to_string()}
+                    title={t!("Be the network: no message arrives until you deliver it (H)")}
+                    onclick={send(toggle_manual_delivery(page), None)}>{ t!("delivery" @ "Manual") }</button>
             }
             { scrubber(page, dispatch, painter) }
             // Not a live region, because a screen reader would announce the time without pause.
-            <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
+            <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
             if is_full_sandbox { { add_note(page, dispatch) } }
             { undo_and_redo(page, dispatch) }
             // Only an embedded page has the speed dropdown here. The full page has it in its menu.
@@ -84,8 +85,8 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
     );
     html! {
         <span class={history}>
-            { history_button(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
-            { history_button(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
+            { history_button(undo, t!("Undo"), dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
+            { history_button(redo, t!("Redo"), dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
         </span>
     }
 }
@@ -123,9 +124,9 @@ fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
         event
     });
     html! {
-        <button type="button" {class} aria-label="Add note" title="Write a caption for this moment" {onclick}>
+        <button type="button" {class} aria-label={t!("Add note")} title={t!("Write a caption for this moment")} {onclick}>
             <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M3 4h14v9H9l-4 4v-4H3zM10 6.5v4M8 8.5h4" /></svg>
-            <span class="wide">{ "Add note" }</span>
+            <span class="wide">{ t!("Add note") }</span>
         </button>
     }
 }
@@ -148,7 +149,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
         speeds.insert(at, page.time.speed);
     }
     html! {
-        <Choice label="Speed" value={hundredths(page.time.speed).to_string()} onchoose={onspeed}
+        <Choice label={t!("Speed")} value={hundredths(page.time.speed).to_string()} onchoose={onspeed}
             options={speeds.iter().map(|speed| (hundredths(*speed).to_string().into(), format!("{}×", hundredths(*speed)).into())).collect::<Vec<_>>()} />
     }
 }
@@ -164,12 +165,12 @@ fn history_button(
 ) -> Html {
     let off = match (&what, &action) {
         (Some(_), _) => None,
-        (_, Action::History(HistoryAction::Undo)) => Some("there is nothing to undo"),
-        _ => Some("there is nothing to redo"),
+        (_, Action::History(HistoryAction::Undo)) => Some(t!("there is nothing to undo")),
+        _ => Some(t!("there is nothing to redo")),
     };
     let onclick = press(dispatch, action, off);
     let title = what.map_or(off.unwrap_or_default().into(), |what| {
-        format!("{verb}: {what}")
+        with_label(verb, &what)
     });
     html! {
         <button type="button" class="icon" aria-label={verb} {title} aria-disabled={off.is_some().to_string()} {onclick}>

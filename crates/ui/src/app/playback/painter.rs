@@ -10,6 +10,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::simulation::{Envelope, MessageId, Millis, Network};
 
 use super::marker_batch::MarkerBatch;
@@ -328,9 +329,9 @@ impl Painter {
             let _ = node.set_attribute("stroke-dasharray", &ring.dashes(instant, 0.01));
         }
         for (due, node) in surroundings.retries.iter().zip(nodes) {
-            let says = format!(
-                "retry in {} ms",
-                ((due - instant) as u64).next_multiple_of(10)
+            let says = t!(
+                "retry in {time} ms",
+                time = ((due - instant) as u64).next_multiple_of(10)
             );
             if node.text_content().as_ref() != Some(&says) {
                 node.set_text_content(Some(&says));

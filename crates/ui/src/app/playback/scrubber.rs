@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::history::{Branch, Run};
 use crate::simulation::Millis;
 use crate::view::geometry::px;
@@ -63,7 +64,11 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let back_to_parent = parent
         .filter(|_| has_tools())
         .map(|parent| parent_button(run, parent, dispatch));
-    let says = format!("{} of {}", now.0, run.cluster().moment(end));
+    let says = t!(
+        "{now} of {end}",
+        now = now.0,
+        end = run.cluster().moment(end)
+    );
     html! {
         <>
             <div class="track">
@@ -71,8 +76,8 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                     if parent.is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="26" y2="26" /> }
                     { for marks.map(mark) }
                 </svg>
-                <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
-                    title="Marks: • note, × fault, ◆ value chosen" min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
+                <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
+                    title={t!("Marks: • note, × fault, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
             </div>
             // An empty placeholder keeps Yew from recreating the slider, and losing its focus, when the button appears.
             { back_to_parent.unwrap_or_default() }
@@ -94,8 +99,12 @@ fn parent_button(run: &Run, parent: &Branch, dispatch: &Dispatch) -> Html {
         event
     });
     let fork = run.cluster().moment(branch.fork().time);
-    let title = format!("Acting in the past, at {fork}, began {}", of_branch(branch));
-    html! { <button type="button" class="way-back" {title} {onclick}>{ format!("Back to {}", of_branch(parent)) }</button> }
+    let title = t!(
+        "Acting in the past, at {time}, began {branch}",
+        time = fork,
+        branch = of_branch(branch)
+    );
+    html! { <button type="button" class="way-back" {title} {onclick}>{ t!("Back to {branch}", branch = of_branch(parent)) }</button> }
 }
 
 /// Returns the key handler with which the arrows step between events.

@@ -13,6 +13,8 @@ use crate::app::notices::notices;
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
 use crate::app::widgets::buttons::press;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 
 pub use keys::use_presentation_keys;
 pub use screen::use_full_screen;
@@ -20,14 +22,14 @@ pub use screen::use_full_screen;
 use strip::Strip;
 
 /// The keyboard hints, shown in small print at the edge.
-const KEYS: [&str; 2] = ["C: jump to the choice ◆", "B: blank, F: exit"];
+const KEYS: [&str; 2] = [mark!("C: jump to the choice ◆"), mark!("B: blank, F: exit")];
 
 /// Draws the presentation around the stage.
 pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
     let blank = page.teaching.is_blank;
     html! {
         <main class="middle tells presents">
-            <h1 class="unseen">{ "Paxos Playground" }</h1>
+            <h1 class="unseen">{ t!("Paxos Playground") }</h1>
             <div class="theatre">
                 { notices(page, dispatch) }
                 { note_aloud(page) }
@@ -39,13 +41,13 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
                 { lesson_card(page, dispatch) }
                 <div class="run">
                     <Strip playback={page.playback()} />
-                    <p class="keys">{ for KEYS.map(|key| html! { <span>{ key }</span> }) }</p>
+                    <p class="keys">{ for KEYS.map(|key| html! { <span>{ translate(key) }</span> }) }</p>
                 </div>
             </div>
             // A click also ends the blank screen, for users without a keyboard.
             if blank {
                 <button type="button" class="blank" onclick={press(dispatch, Action::Teach(TeachAction::Blank), None)}>
-                    <span class="unseen" role="status">{ "The screen is blank. Press B to bring it back." }</span>
+                    <span class="unseen" role="status">{ t!("The screen is blank. Press B to bring it back.") }</span>
                 </button>
             }
         </main>
@@ -55,5 +57,5 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
 /// Draws the button that starts presentation mode.
 pub fn presents(dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
-    html! { <button type="button" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }
+    html! { <button type="button" title={t!("Presentation mode: large text, controlled with a clicker (F)")} {onclick}>{ t!("Present") }</button> }
 }

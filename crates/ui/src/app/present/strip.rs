@@ -7,6 +7,7 @@ use crate::app::browser::size::use_size;
 use crate::app::browser::throttle::use_throttled;
 use crate::app::look::Look;
 use crate::app::state::Playback;
+use crate::base::t;
 use crate::diagram::Diagram;
 use crate::history::{LineId, Run};
 use crate::simulation::Millis;
@@ -71,7 +72,10 @@ pub fn Strip(props: &StripProps) -> Html {
     let phase = |phase: &Phase| {
         let (from, to) = (phase.start * wide, phase.end * wide);
         let ballot = look.names.ballot_text(phase.ballot);
-        let text = format!("{ballot} {}", if phase.votes { "votes" } else { "asks" });
+        let text = match phase.votes {
+            true => t!("{ballot} votes"),
+            false => t!("{ballot} asks"),
+        };
         let fits = width(&text, letters) + letters < to - from;
         html! {
             <g class={look.hue_of(phase.ballot.proposer)}>
@@ -91,7 +95,7 @@ pub fn Strip(props: &StripProps) -> Html {
         }
     });
     html! {
-        <svg ref={svg} class="strip" role="img" aria-label={format!("{} of the run", run.cluster().moment(Millis(now as u64)))}>
+        <svg ref={svg} class="strip" role="img" aria-label={t!("{time} of the run", time = run.cluster().moment(Millis(now as u64)))}>
             { for phases.iter().map(phase) }
             { choice }
             <path class="now" d={format!("M{} 0V{}", px(here), px(high))} />

@@ -5,8 +5,9 @@ use yew::prelude::*;
 use crate::Active;
 use crate::app::browser::dom::on_typed;
 use crate::app::look::Look;
+use crate::app::rich_text::{th, wrap_words};
 use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, Page};
-use crate::base::{shorten, shorten_name};
+use crate::base::{Token, shorten, shorten_name, t};
 use crate::protocol::Protocol;
 use crate::simulation::{Command, MessageId, Selector};
 use crate::view::acts::Act;
@@ -69,17 +70,19 @@ impl Rows<'_> {
                 .map_or(u64::MAX, |process| process.0.into())
         });
         let button = |action: &&Act<Message>| {
-            let verb = matches!(action.command, Command::Propose { .. })
-                .then(|| html! { <span class="wide">{ "proposes " }</span> });
             let (process, rest) = match &action.command {
                 Command::Propose { process, value } => {
-                    (*process, format!("“{}”", shorten(value, MAX_LABEL_CHARS)))
+                    let value = self
+                        .look
+                        .prose(&format!("“{}”", shorten(value, MAX_LABEL_CHARS)));
+                    (*process, wrap_words("wide", th!("proposes {value}")))
                 }
-                // The first token is the name of the process.
-                Command::Timeout { process } => (
-                    *process,
-                    crate::base::Phrase(action.says.0[1..].into()).to_string(),
-                ),
+                // The button already starts with the name of the process.
+                Command::Timeout { process } => {
+                    let mut rest = action.says.clone();
+                    rest.0.retain(|token| !matches!(token, Token::Process(_)));
+                    (*process, self.look.prose(rest.to_string().trim()))
+                }
                 _ => {
                     return self.button(
                         Gesture::Command(action.command.clone()),
@@ -88,7 +91,11 @@ impl Rows<'_> {
                     );
                 }
             };
-            self.button(Gesture::Command(action.command.clone()), None, html! { <>{ self.name(process) }{ " " }<small>{ verb }{ self.look.prose(rest.trim()) }</small></> })
+            self.button(
+                Gesture::Command(action.command.clone()),
+                None,
+                html! { <>{ self.name(process) }{ " " }<small>{ rest }</small></> },
+            )
         };
         let dispatch = dispatch.clone();
         let oninput = on_typed(move |text| {
@@ -102,8 +109,8 @@ impl Rows<'_> {
         html! {
             <li class="starts">
                 if page.offers_rounds() {
-                    <input type="text" inputmode="numeric" aria-label="Round of the next ballot" title="Round of the next ballot"
-                        placeholder="round" autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
+                    <input type="text" inputmode="numeric" aria-label={t!("Round of the next ballot")} title={t!("Round of the next ballot")}
+                        placeholder={t!("round")} autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
                 }
                 { for actions.iter().map(button) }
             </li>
@@ -114,10 +121,13 @@ impl Rows<'_> {
     pub fn broadcast(&self, broadcast: &Broadcast<Message>) -> Html {
         let (names, first) = (&self.look.names, &broadcast.first);
         let kind = names.kind_title(first.message.kind());
-        let (title, direction) = if broadcast.is_reply {
-            (format!("{kind} to {}", names.name(first.to)), "from")
-        } else {
-            (format!("{}’s {kind}", names.name(first.from)), "to")
+        let messages = match broadcast.is_reply {
+            true => t!("{kind} to {name}", name = names.name(first.to)),
+            false => t!("{name}’s {kind}", name = names.name(first.from)),
+        };
+        let all = match broadcast.is_reply {
+            true => t!("Deliver {messages} from all"),
+            false => t!("Deliver {messages} to all"),
         };
         let deliver = |messages| {
             Gesture::Deliver(Exchange {
@@ -133,29 +143,25 @@ impl Rows<'_> {
                 .actions
                 .iter()
                 .any(|action| action.chooses && action.command.message() == Some(Selector::Id(id)));
-            let effect = if chooses {
-                ", which chooses a value"
-            } else {
-                ""
+            let name = names.name(process);
+            let mut action = match broadcast.is_reply {
+                true => t!("Deliver {messages} from {name}"),
+                false => t!("Deliver {messages} to {name}"),
             };
-            let label = html! { <>{ self.name(process) }if chooses { <b class="choice" title="Chooses a value">{ "◆" }</b> }</> };
-            self.button(
-                deliver(vec![id]),
-                format!(
-                    "Deliver {title} {direction} {}{effect}",
-                    names.name(process)
-                ),
-                label,
-            )
+            if chooses {
+                action = t!("{action}, which chooses a value");
+            }
+            let label = html! { <>{ self.name(process) }if chooses { <b class="choice" title={t!("Chooses a value")}>{ "◆" }</b> }</> };
+            self.button(deliver(vec![id]), action, label)
         };
         let content = Active::label(names, &first.message, true).to_string();
         html! {
             <li key={first.id.0} class={self.look.hue_of_message(first)}>
                 <span title={content.clone()}>
-                    <b>{ self.look.prose(&title) }</b>{ " " }
+                    <b>{ self.look.prose(&messages) }</b>{ " " }
                     <small translate="no">{ content.strip_prefix(&kind).unwrap_or(&content) }</small>
                 </span>
-                { self.button(deliver(broadcast.waiting()), format!("Deliver {title} {direction} all"), "all".into()) }
+                { self.button(deliver(broadcast.waiting()), all, t!("all").into()) }
                 { for broadcast.peers.iter().take(MAX_LISTED).map(peer) }
             </li>
         }

@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::app::parts::PARTS;
-use crate::base::ProcessId;
+use crate::app::widgets::buttons::{button, close_button, command_button, press};
+use crate::base::{ProcessId, t, tp};
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
     shorten_name,
@@ -17,7 +18,6 @@ use crate::view::description::Described as _;
 
 use crate::app::look::Look;
 use crate::app::state::{Action, DeliveryAction, Dispatch, Page, ViewAction};
-use crate::app::widgets::buttons::{button, command_button, press};
 
 /// The delay that the Delay button adds to a message, in milliseconds.
 const LATER: u32 = 50;
@@ -48,9 +48,9 @@ pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelo
     if cluster.is_in_hand() {
         return html! {
             <div class="actions">
-                { command_button(cluster, dispatch, Command::Deliver { message }, "Deliver") }
-                { command_button(cluster, dispatch, Command::Drop { message }, "Drop") }
-                { command_button(cluster, dispatch, Command::Duplicate { message }, "Duplicate") }
+                { command_button(cluster, dispatch, Command::Deliver { message }, t!("Deliver")) }
+                { command_button(cluster, dispatch, Command::Drop { message }, t!("Drop")) }
+                { command_button(cluster, dispatch, Command::Duplicate { message }, t!("Duplicate")) }
             </div>
         };
     }
@@ -67,11 +67,11 @@ pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelo
     let later = Command::Delay { message, by: LATER };
     html! {
         <div class="actions">
-            { command_button(cluster, dispatch, Command::Deliver { message }, "Deliver now") }
-            { command_button(cluster, dispatch, hold, if held { "Release" } else { "Hold" }) }
-            { command_button(cluster, dispatch, Command::Drop { message }, "Drop") }
-            { command_button(cluster, dispatch, Command::Duplicate { message }, "Duplicate") }
-            { command_button(cluster, dispatch, later, "Delay by 50 ms") }
+            { command_button(cluster, dispatch, Command::Deliver { message }, t!("Deliver now")) }
+            { command_button(cluster, dispatch, hold, if held { t!("Release") } else { t!("Hold") }) }
+            { command_button(cluster, dispatch, Command::Drop { message }, t!("Drop")) }
+            { command_button(cluster, dispatch, Command::Duplicate { message }, t!("Duplicate")) }
+            { command_button(cluster, dispatch, later, t!("Delay by 50 ms")) }
         </div>
     }
 }
@@ -83,7 +83,7 @@ fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
         <section class="card inspector" aria-labelledby="card-title">
             <header>
                 <h2 id="card-title">{ title }</h2>
-                <button type="button" class="icon" aria-label="Close the card" onclick={close}>{ "×" }</button>
+                { close_button(t!("Close the card").into(), close) }
             </header>
             { body }
         </section>
@@ -102,29 +102,23 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         // cases apart by why the message cannot be dropped.
         let message = Selector::Id(id);
         let says = match cluster.check(&Command::Drop { message }) {
-            Err(Refusal::NoSuchMessage) => "This message has not been sent yet.",
-            _ => "This message is no longer in flight.",
+            Err(Refusal::NoSuchMessage) => t!("This message has not been sent yet."),
+            _ => t!("This message is no longer in flight."),
         };
         let gone = html! { <p class="nothing">{ says }</p> };
-        return card_of(html! { "A message" }, dispatch, gone);
+        return card_of(t!("A message").into(), dispatch, gone);
     };
     let message = &envelope.message;
     let name = |id| look.names.process(id);
-    let way = Phrase(vec![
-        name(envelope.from),
-        " → ".into(),
-        name(envelope.to),
-        match envelope.held {
-            true if cluster.is_in_hand() => ", waiting for you to deliver it".into(),
-            true => ", held".into(),
-            false => format!(", arrives at {} ms", envelope.arrives).into(),
-        },
-        if envelope.copy {
-            ", a duplicate".into()
-        } else {
-            "".into()
-        },
-    ]);
+    let route = Phrase(vec![name(envelope.from), " → ".into(), name(envelope.to)]);
+    let mut way = match envelope.held {
+        true if cluster.is_in_hand() => tp!("{route}, waiting for you to deliver it"),
+        true => tp!("{route}, held"),
+        false => tp!("{route}, arrives at {time} ms", time = envelope.arrives),
+    };
+    if envelope.copy {
+        way = tp!("{message}, a duplicate", message = way);
+    }
     let title = look.phrase(&Phrase(vec![look.names.message(message)]));
     card_of(
         title,
@@ -163,7 +157,7 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     };
     html! {
         <>
-            <p class="nothing">{ "Hold these messages and deliver all others:" }</p>
+            <p class="nothing">{ t!("Hold these messages and deliver all others:") }</p>
             <div class="actions">{ only(alike) }{ only(way) }</div>
         </>
     }
@@ -179,16 +173,16 @@ pub fn link_actions(
     let run = session.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let name = |id| shorten_name(&setup.spec(id).name, 12);
-    let (a, b) = (name(one), name(other));
+    let (first, second) = (name(one), name(other));
     let cut = |link, label: String| command_button(cluster, dispatch, Command::Cut { link }, label);
     let link = Link::both_ways(one, other);
     let heal = Command::Heal { link: Some(link) };
     html! {
-        <div class="actions" role="group" aria-label={format!("Link between {a} and {b}")}>
-            { cut(link, format!("Cut {a} – {b}")) }
-            { cut(Link::one_way(one, other), format!("Cut {a} → {b}")) }
-            { cut(Link::one_way(other, one), format!("Cut {b} → {a}")) }
-            { command_button(cluster, dispatch, heal, format!("Heal {a} – {b}")) }
+        <div class="actions" role="group" aria-label={t!("Link between {first} and {second}")}>
+            { cut(link, t!("Cut {first} – {second}")) }
+            { cut(Link::one_way(one, other), t!("Cut {from} → {to}", from = first, to = second)) }
+            { cut(Link::one_way(other, one), t!("Cut {from} → {to}", from = second, to = first)) }
+            { command_button(cluster, dispatch, heal, t!("Heal {first} – {second}")) }
         </div>
     }
 }
@@ -204,27 +198,24 @@ pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: Proces
     }
     let look = Look::new(setup, cluster);
     let name = |id| look.names.process(id);
-    let title = Phrase(vec![
-        "Link between ".into(),
-        name(one),
-        " and ".into(),
-        name(other),
-    ]);
+    let title = tp!(
+        "Link between {first} and {second}",
+        first = name(one),
+        second = name(other)
+    );
     let state = match (cluster.is_cut(one, other), cluster.is_cut(other, one)) {
-        (false, false) => Phrase(vec!["The link is up.".into()]),
-        (true, true) => Phrase(vec!["The link is cut in both directions.".into()]),
-        (true, false) => Phrase(vec![
-            name(other),
-            " receives nothing from ".into(),
-            name(one),
-            ".".into(),
-        ]),
-        (false, true) => Phrase(vec![
-            name(one),
-            " receives nothing from ".into(),
-            name(other),
-            ".".into(),
-        ]),
+        (false, false) => tp!("The link is up."),
+        (true, true) => tp!("The link is cut in both directions."),
+        (true, false) => tp!(
+            "{to} receives nothing from {from}.",
+            to = name(other),
+            from = name(one)
+        ),
+        (false, true) => tp!(
+            "{to} receives nothing from {from}.",
+            to = name(one),
+            from = name(other)
+        ),
     };
     card_of(
         look.phrase(&title),

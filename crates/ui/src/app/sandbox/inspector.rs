@@ -7,14 +7,14 @@ use yew::prelude::*;
 use crate::app::browser::dom::{closest, find};
 use crate::app::browser::focus::start_typing;
 use crate::app::parts::PARTS;
-use crate::base::ProcessId;
+use crate::app::widgets::buttons::{button, close_button, command_button, press};
+use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, shorten};
 
 use super::cards::{card_name, link_actions, process_actions};
 use super::propose::propose_form;
 use crate::app::state::has_tools;
 use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, ViewAction};
-use crate::app::widgets::buttons::{button, command_button, press};
 
 /// The maximum number of network links that are listed.
 const MAX_PEERS: usize = 24;
@@ -38,7 +38,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
         <section class="card inspector" aria-labelledby="inspector-title">
             <header>
                 <h2 id="inspector-title" translate="no">{ shorten(&spec.name, NAME_LIMIT) }</h2>
-                <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
+                { close_button(t!("Close the card of {name}").into(), close) }
             </header>
             // A client has no state to list here. Its replies are shown in its timeline instead.
             if !spec.roles.client { { (PARTS.condition)(setup, cluster, id, process) } }
@@ -48,10 +48,10 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 { process_actions(setup, cluster, dispatch, id) }
                 if page.embed.is_none() { { (PARTS.see_as)(page, run, dispatch, id) } }
                 if can_edit && is_server { { membership_actions(cluster, dispatch, id, name) } }
-                else if can_edit { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
+                else if can_edit { { button(dispatch, remove, None, t!("Remove {name}").into(), None) } }
             </div>
             if can_edit && is_server && process.has_lost_state() && cluster.quorums().is_acceptor(id) {
-                <p class="nothing">{ "It has lost promises or votes, so it is unsafe under this name. Replace it with a new server." }</p>
+                <p class="nothing">{ t!("It has lost promises or votes, so it is unsafe under this name. Replace it with a new server.") }</p>
             }
             if can_edit {
                 // A client is not a server, and cannot become one.
@@ -59,7 +59,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 if spec.roles.acceptor { { (PARTS.amnesia)(setup, cluster, dispatch, id) } }
                 if !peers.is_empty() {
                     <details>
-                        <summary>{ "Links" }</summary>
+                        <summary>{ t!("Links") }</summary>
                         { for peers.iter().map(|&other| link_actions(page, dispatch, (id, other))) }
                     </details>
                 }
@@ -73,12 +73,12 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
 
 /// Draws the buttons that change a server's membership through the replicated log.
 fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, name: &str) -> Html {
-    let change = |add, remove, verb: &str| {
+    let change = |add, remove, label: String| {
         let command = Command::change_server(add, remove);
-        command_button(cluster, dispatch, command, format!("{verb} {name}"))
+        command_button(cluster, dispatch, command, label)
     };
     if !cluster.quorums().is_acceptor(id) {
-        return change(Some(id), None, "Add");
+        return change(Some(id), None, t!("Add {name}"));
     }
     let (replace, why) = (
         Action::Cluster(ClusterAction::Replace(id)),
@@ -86,8 +86,8 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
     );
     html! {
         <>
-            { button(dispatch, replace, why.map(refusal), format!("Replace {name}").into(), None) }
-            { change(None, Some(id), "Remove") }
+            { button(dispatch, replace, why.map(refusal), t!("Replace {name}").into(), None) }
+            { change(None, Some(id), t!("Remove {name}")) }
         </>
     }
 }
@@ -111,7 +111,7 @@ fn roles(dispatch: &Dispatch, id: ProcessId, now: Roles) -> Html {
         let onchange = Callback::from(move |_| {
             dispatch.dispatch(Action::Cluster(ClusterAction::SetRoles(id, changed)))
         });
-        let title = last.then_some("A process needs at least one role");
+        let title = last.then_some(t!("A process needs at least one role"));
         html! {
             <label class="check" {title}>
                 <input type="checkbox" checked={has} disabled={last} {onchange} />
@@ -121,10 +121,10 @@ fn roles(dispatch: &Dispatch, id: ProcessId, now: Roles) -> Html {
     };
     html! {
         <fieldset>
-            <legend>{ "Roles" }</legend>
-            { role("proposer", now.proposer, |roles, proposer| Roles { proposer, ..roles }) }
-            { role("acceptor", now.acceptor, |roles, acceptor| Roles { acceptor, ..roles }) }
-            { role("learner", now.learner, |roles, learner| Roles { learner, ..roles }) }
+            <legend>{ t!("Roles") }</legend>
+            { role(t!("proposer"), now.proposer, |roles, proposer| Roles { proposer, ..roles }) }
+            { role(t!("acceptor"), now.acceptor, |roles, acceptor| Roles { acceptor, ..roles }) }
+            { role(t!("learner"), now.learner, |roles, learner| Roles { learner, ..roles }) }
         </fieldset>
     }
 }
@@ -170,11 +170,11 @@ fn Rename(props: &RenameProps) -> Html {
     });
     html! {
         <details class="rename">
-            <summary {onclick}>{ "Rename" }</summary>
+            <summary {onclick}>{ t!("Rename") }</summary>
             <form class="actions" {onsubmit}>
-                <input ref={field} type="text" aria-label={format!("New name for {}", props.name)}
+                <input ref={field} type="text" aria-label={t!("New name for {name}", name = props.name)}
                     autocomplete="off" spellcheck="false" value={props.name.clone()} />
-                <button type="submit">{ "Rename" }</button>
+                <button type="submit">{ t!("Rename") }</button>
             </form>
         </details>
     }

@@ -10,17 +10,21 @@ use crate::app::browser::dom::find;
 use crate::app::browser::identity::ByAddress;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
+use crate::app::rich_text::with_label;
 use crate::app::state::{
     Action, Build, ClusterAction, DeliveryAction, Dispatch, NoticeAction, Page,
 };
 use crate::app::widgets::buttons::button;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 use crate::simulation::MessageId;
 use crate::view::acts::{Act, HeldBack};
 use crate::view::broadcasts::{Broadcast, Exchange, broadcasts, summary};
 
 use super::action_rows::{Gesture, MAX_LISTED, Message, Rows};
 
-const HINT: &str = "You are the network. Pick who starts, and then who receives each message.";
+const HINT: &str =
+    mark!("You are the network. Pick who starts, and then who receives each message.");
 
 #[derive(Properties, PartialEq)]
 pub struct NextActionsProps {
@@ -78,20 +82,20 @@ pub fn NextActions(
         Callback::from(move |_: MouseEvent| state.set(!*state))
     };
     let (when, says) = preview(page, pointed.as_ref());
-    let off = actions.is_empty().then_some("no action is possible");
+    let off = actions.is_empty().then_some(t!("no action is possible"));
     html! {
-        <section class="acts" aria-label="Next actions">
+        <section class="acts" aria-label={t!("Next actions")}>
             <p class="future"><b>{ when }</b>{ look.prose(&says) }</p>
             <div>
                 <ul>{ rows.starts(page, dispatch) }<>{ listed }</></ul>
                 <div class="ways">
                     { page.held_back().map(|held| release_button(held, &look, dispatch)) }
                     <button type="button" aria-expanded={is_unfolded.to_string()} disabled={left_behind == 0} onclick={toggle(&is_unfolded)}>
-                        { format!("{left_behind} left behind") }
+                        { t!("{count} left behind" | "{count} left behind", count = left_behind) }
                     </button>
-                    <label class="check"><input type="checkbox" checked={*has_replies} onclick={toggle(&has_replies)} /><span>{ "With replies" }</span></label>
+                    <label class="check"><input type="checkbox" checked={*has_replies} onclick={toggle(&has_replies)} /><span>{ t!("With replies") }</span></label>
                     <button type="button" onclick={pick_at_random(&actions, off, dispatch)} aria-disabled={off.is_some().to_string()}
-                        title="Pick one at random">{ "Surprise me" }</button>
+                        title={t!("Pick one at random")}>{ t!("Surprise me") }</button>
                 </div>
             </div>
         </section>
@@ -158,7 +162,7 @@ fn arrange<'a>(
 }
 
 /// Describes what the gesture under the pointer would do, or else what the last one did.
-fn preview(page: &Page, pointed: Option<&Gesture>) -> (&'static str, String) {
+fn preview(page: &Page, pointed: Option<&Gesture>) -> (String, String) {
     let session = page.session.borrow();
     let run = session.run();
     let foresee = || match pointed? {
@@ -170,10 +174,10 @@ fn preview(page: &Page, pointed: Option<&Gesture>) -> (&'static str, String) {
         Gesture::Deliver(exchange) => Some(exchange.foresee(run).1).filter(|says| !says.is_empty()),
     };
     match page.without_waiting(foresee) {
-        (Some(says), true) => ("If you pick this: ", says),
-        _ if run.events().is_empty() => ("", HINT.into()),
+        (Some(says), true) => (with_label(t!("If you pick this"), ""), says),
+        _ if run.events().is_empty() => (String::new(), translate(HINT).into()),
         _ => (
-            "Just now: ",
+            with_label(t!("Just now"), ""),
             summary(
                 run,
                 run.cluster(),
@@ -204,8 +208,8 @@ fn pick_at_random(
 
 /// Draws the button that stops holding these messages back.
 fn release_button(held: HeldBack, look: &Look, dispatch: &Dispatch) -> Html {
-    let says = format!("Held: {} ×", held.says(&look.names));
-    let name = format!("Stop holding {}", held.says(&look.names));
+    let messages = held.says(&look.names);
+    let (says, name) = (t!("Held: {messages} ×"), t!("Stop holding {messages}"));
     button(
         dispatch,
         Action::Delivery(DeliveryAction::HoldOnly(None)),

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Command, shorten_name};
 
 use crate::app::browser::focus::focus_soon;
@@ -35,7 +35,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
         (0..3).flat_map(|wanted| ids().filter(move |&id| column(id) == wanted && page.has(id)));
     let (there, here): (Vec<_>, Vec<_>) = ids().partition(|id| page.stage.picked.contains(id));
     let off =
-        (here.is_empty() || there.is_empty()).then_some("pick the processes on one side first");
+        (here.is_empty() || there.is_empty()).then_some(t!("pick the processes on one side first"));
     let groups = vec![here, there];
     let split = press(
         dispatch,
@@ -51,9 +51,9 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     });
     html! {
         <div class="sides" role="group" aria-labelledby="sides-hint">
-            <p id="sides-hint">{ "Draw a line across the stage, or pick one side:" }</p>
+            <p id="sides-hint">{ t!("Draw a line across the stage, or pick one side:") }</p>
             { for listed.map(side) }
-            <button type="button" class="splits" aria-disabled={off.is_some().to_string()} {onclick}>{ "Split" }</button>
+            <button type="button" class="splits" aria-disabled={off.is_some().to_string()} {onclick}>{ t!("Split") }</button>
         </div>
     }
 }

@@ -7,7 +7,8 @@ use yew::prelude::*;
 use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, ViewAction};
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::view::area::Area;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
@@ -21,10 +22,10 @@ pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
         None => submit(dispatch, id, !input.is_sequence),
     };
     html! {
-        <form class="propose actions" {onsubmit} aria-label="Propose a value">
-            <input type="text" aria-label={input.label} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={input.placeholder}
+        <form class="propose actions" {onsubmit} aria-label={t!("Propose a value")}>
+            <input type="text" aria-label={translate(input.label)} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={translate(input.placeholder)}
                 value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
-            <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ "Propose" }</button>
+            <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ t!("Propose") }</button>
             <p id="propose-why" class="why" aria-live="polite">{ obstacle }</p>
         </form>
     }
@@ -101,14 +102,14 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     });
     let is_wrong = !props.is_valid && !props.text.is_empty();
     let placeholder = if props.area.w < 50.0 {
-        "Value"
+        t!("Value")
     } else {
-        "Type a value"
+        t!("Type a value")
     };
     html! {
         <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, !is_wrong)}>
-            <input type="text" data-owner={&props.owner} aria-label={format!("Value for {}", props.name)} aria-invalid={is_wrong.to_string()}
-                title="Type a value and press Enter" {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false"
+            <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
+                title={t!("Type a value and press Enter")} {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
         </form>
     }

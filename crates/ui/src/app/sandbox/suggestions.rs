@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{plain_button, press};
+use crate::base::t;
 
 /// Draws a button for each labeled action.
 pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
@@ -22,14 +23,14 @@ pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)
             focus_soon(next);
             does.emit(event);
         });
-        html! { <button type="button" {onclick}>{ label }</button> }
+        plain_button(label.into(), onclick)
     };
     // If the switch for chaos (random faults) is hidden in the menu, nothing else shows that chaos is on, so offer to
     // stop it here.
     let stop = (page.has_chaos(page.session.borrow().run()) && !page.has_chaos_switch_in_view())
         .then(|| {
             (
-                "Stop chaos".into(),
+                t!("Stop chaos").into(),
                 Action::Cluster(ClusterAction::SetChaos(false)),
             )
         });

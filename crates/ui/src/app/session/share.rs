@@ -8,13 +8,16 @@ use wasm_bindgen::prelude::*;
 use web_sys::{HtmlInputElement, Url, Window};
 use yew::prelude::*;
 
+use crate::app::rich_text::th;
+use crate::app::widgets::buttons::{button, manual_link, plain_button};
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::simulation::Millis;
 
 use super::file::object_url;
 use crate::app::parts::PARTS;
 use crate::app::state::Build;
 use crate::app::state::{Dialog, Dispatch, Page};
-use crate::app::widgets::buttons::{button, manual_link};
 use crate::app::widgets::dialog::{dialog, loading_placeholder, open};
 
 /// The length of a link, in characters, above which some email and chat apps cut it off.
@@ -142,8 +145,8 @@ pub fn Share(props: &ShareProps) -> Html {
         Shared::Link(link) => link_section(link, compares, *copied, field, &again),
         Shared::File { why, name, url } => html! {
             <>
-                <p role="status">{ format!("This run does not fit in a link: {why}.") }</p>
-                <p><a href={url.clone()} download={name.clone()}>{ format!("Save {name}") }</a></p>
+                <p role="status">{ t!("This run does not fit in a link: {why}.") }</p>
+                <p><a href={url.clone()} download={name.clone()}>{ t!("Save {name}") }</a></p>
             </>
         },
     };
@@ -152,18 +155,16 @@ pub fn Share(props: &ShareProps) -> Html {
             { moment }
             // A comparison of two runs cannot be exported, because the formats hold only one run.
             if !compares {
-                <section class="destinations" aria-label="Figure">
+                <section class="destinations" aria-label={t!("Figure")}>
                     <@{"paxos-destinations"} />
                     <p class="live-element">
-                        { button(&props.dispatch, open(Dialog::Embed), None, "Embed in your page".into(), None) }
-                        { " The live element lets readers change the run, and needs a hosted playground. The manual explains " }
-                        { manual_link("figures.html", "figures") }{ ", " }{ manual_link("embedding.html", "embedding") }{ " and " }
-                        { manual_link("posts.html", "scripts in Markdown") }{ "." }
+                        { button(&props.dispatch, open(Dialog::Embed), None, t!("Embed in your page").into(), None) }
+                        { " " }{ live_element() }
                     </p>
                 </section>
                 <section aria-labelledby="take-along">
-                    <h3 id="take-along">{ "Export" }</h3>
-                    <p>{ "Export the run so far for slides and other tools." }</p>
+                    <h3 id="take-along">{ t!("Export") }</h3>
+                    <p>{ t!("Export the run so far for slides and other tools.") }</p>
                     <@{"paxos-export"}>{ loading_placeholder() }</@>
                     <script type="module" src="./export.js"></script>
                 </section>
@@ -183,21 +184,21 @@ fn link_section(
     let length = link.len();
     let copy_status = match copied {
         None => "",
-        Some(true) => "Link copied.",
+        Some(true) => t!("Link copied."),
         Some(false) => {
-            "The browser blocked copying. The link is selected, so you can copy it yourself."
+            t!("The browser blocked copying. The link is selected, so you can copy it yourself.")
         }
     };
     html! {
         <>
-            <p>{ if compares { "Anyone who opens this link sees these two runs side by side." } else { PARTS.link_contents } }</p>
+            <p>{ if compares { t!("Anyone who opens this link sees these two runs side by side.") } else { translate(PARTS.link_contents) } }</p>
             <p class="address">
-                <input ref={field} type="text" readonly=true aria-label="Link" value={link.to_owned()} />
-                <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
+                <input ref={field} type="text" readonly=true aria-label={t!("URL" @ "Link")} value={link.to_owned()} />
+                { plain_button(t!("Copy").into(), again.reform(|_: MouseEvent| ())) }
             </p>
             <p role="status">{ copy_status }</p>
             if length > COMFORTABLE {
-                <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
+                <p>{ t!("The link has {length} characters. Some email and chat apps cut off links longer than {limit}, so check that it arrives intact.", limit = COMFORTABLE) }</p>
             }
         </>
     }
@@ -207,4 +208,14 @@ fn revoke(shared: &Rc<Shared>) {
     if let Shared::File { url: Some(url), .. } = &**shared {
         let _ = Url::revoke_object_url(url);
     }
+}
+
+/// Describes the live element, with links to the manual.
+fn live_element() -> Html {
+    let figures = manual_link("figures.html", t!("opens English" @ "figures"));
+    let embedding = manual_link("embedding.html", t!("opens English" @ "embedding"));
+    let scripts = manual_link("posts.html", t!("opens English" @ "scripts in Markdown"));
+    th!(
+        "The live element lets readers change the run, and needs a hosted playground. The manual explains {figures}, {embedding} and {scripts}."
+    )
 }

@@ -19,6 +19,8 @@ use crate::app::timeline::any_rule;
 use crate::app::toolbar::tools::{build_tools, chaos, view_tools};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::menu::Menu;
+use crate::base::i18n::translate;
+use crate::base::t;
 
 #[derive(Properties)]
 struct HeaderProps {
@@ -82,39 +84,43 @@ fn Header(props: &HeaderProps) -> Html {
     let opens = |what: Panel, name: &'static str| panel_button(panel, what, name);
     let shows = |name, open, action| view_button(dispatch, name, open, action);
     let diagram = shows(
-        "Diagram",
+        t!("Diagram"),
         page.shows_diagram(),
         ViewAction::ShowDiagram(!page.shows_diagram()),
     );
     let ballots = page.offers_ballots().then(|| {
         let is_shown = page.shows_ballots();
-        shows("Ballot table", is_shown, ViewAction::ShowBallots(!is_shown))
+        shows(
+            t!("Ballot table"),
+            is_shown,
+            ViewAction::ShowBallots(!is_shown),
+        )
     });
-    let views = || html! { <>{ diagram.clone() }{ ballots.clone() }{ opens(Panel::Details, "Events") }{ opens(Panel::Check, "Check") }</> };
+    let views = || html! { <>{ diagram.clone() }{ ballots.clone() }{ opens(Panel::Details, t!("Events")) }{ opens(Panel::Check, t!("opens English" @ "Check")) }</> };
     if let Some(header) = (PARTS.lesson_header)(page, dispatch, &views, theme) {
         return header;
     }
-    let tab = |(tab, name)| tab_button(props, name, tab);
+    let tab = |(tab, name)| tab_button(props, translate(name), tab);
     // These buttons are in both the toolbar and the menu, and the style sheet shows whichever copy has room.
     let panels = html! {
         <div class="panels">
             { tab(PARTS.header_tabs[0]) }
-            { opens(Panel::Settings, "Settings") }
+            { opens(Panel::Settings, t!("Settings")) }
             { (PARTS.panel_buttons)(page, dispatch, panel.is(Panel::Check), panel.toggle(Panel::Check)) }
         </div>
     };
     let skip = Callback::from(|_: MouseEvent| focus_stage());
     html! {
         <header class="top toolbar">
-            <button type="button" class="skip" onclick={skip}>{ "Skip to the cluster" }</button>
+            <button type="button" class="skip" onclick={skip}>{ t!("Skip to the cluster") }</button>
             { (PARTS.brand)(dispatch) }
             { (PARTS.library)(page, dispatch) }
             { build_tools(page, dispatch, svg) }
-            <p class="summary"><span>{ &scenario.summary }</span></p>
+            <p class="summary"><span>{ scenario.shown_summary() }</span></p>
             { (PARTS.badge)(page, dispatch) }
             { panels.clone() }
             { share(page, dispatch) }
-            <Menu label="More" sign="⋯" class="popup">
+            <Menu label={t!("More")} sign="⋯" class="popup">
                 { (PARTS.protocols)(page, dispatch) }
                 if !page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
                 { panels }

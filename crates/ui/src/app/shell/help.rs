@@ -3,6 +3,9 @@
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
+use crate::app::rich_text::th;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::protocol::ProtocolName;
 
 use super::keys::KEYS;
@@ -43,24 +46,24 @@ fn Help(props: &HelpProps) -> Html {
     let key = |key: &'static str, does: &'static str| html! { <><dt><kbd translate="no">{ key }</kbd></dt><dd>{ does }</dd></> };
     html! {
         <>
-            <p>{ "This is a summary. " }{ manual_link("index.html", "The manual") }{ " has examples and a search." }</p>
+            <p>{ th!("This is a summary. {manual} has examples and a search.", manual = manual_link("index.html", t!("opens English" @ "The manual"))) }</p>
             { (PARTS.explanation)(props.protocol) }
-            <h3>{ "Keyboard shortcuts" }</h3>
+            <h3>{ t!("Keyboard shortcuts") }</h3>
             <dl>
-                { for KEYS.iter().map(|&(name, does)| key(name, does)) }
+                { for KEYS.iter().map(|&(name, does)| key(translate(name), translate(does))) }
             </dl>
-            <p>{ "While a proposer is selected, letters go to its value instead. Escape deselects it." }</p>
+            <p>{ t!("While a proposer is selected, letters go to its value instead. Escape deselects it.") }</p>
             <label class="check">
                 <input type="checkbox" checked={*keys} onchange={switch_keys} />
-                <span>{ "Single-key shortcuts" }</span>
+                <span>{ t!("Single-key shortcuts") }</span>
             </label>
-            <p>{ "Time is virtual: playback slows down while messages are in flight, and hurries through waits." }</p>
-            <h3>{ "Try things out" }</h3>
-            <p>{ "In the sandbox, type a value on one or more proposers, then press Enter or Play to start them together. Select a process, message or link to see its actions. With a mouse, a double click renames a process, and a moving message waits for a moment when you move the pointer onto it. Drag the slider to go to another moment; its marks are • a note, × a fault and ◆ a chosen value. Changing the past starts a new branch and keeps the old one." }</p>
+            <p>{ t!("Time is virtual: playback slows down while messages are in flight, and hurries through waits.") }</p>
+            <h3>{ t!("Try things out") }</h3>
+            <p>{ t!("In the sandbox, type a value on one or more proposers, then press Enter or Play to start them together. Select a process, message or link to see its actions. With a mouse, a double click renames a process, and a moving message waits for a moment when you move the pointer onto it. Drag the slider to go to another moment; its marks are • a note, × a fault and ◆ a chosen value. Changing the past starts a new branch and keeps the old one.") }</p>
             { (PARTS.checks_help)() }
-            <h3>{ "Put a run in your blog" }</h3>
-            <p>{ "In the sandbox, pause and choose Add note to caption that moment. Share then saves the run with your notes as one HTML file, an animated SVG, a GIF or a video. Present steps through the notes with a clicker." }</p>
-            <p><a href="./THIRD-PARTY-NOTICES.txt" target="_blank">{ "Third-party licenses" }</a></p>
+            <h3>{ t!("Put a run in your blog") }</h3>
+            <p>{ t!("In the sandbox, pause and choose Add note to caption that moment. Share then saves the run with your notes as one HTML file, an animated SVG, a GIF or a video. Present steps through the notes with a clicker.") }</p>
+            <p><a href="./THIRD-PARTY-NOTICES.txt" target="_blank">{ t!("opens English" @ "Third-party licenses") }</a></p>
         </>
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::toggle_manual_delivery;
+use crate::base::mark;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
@@ -27,36 +28,42 @@ use crate::view::address::Controls;
 
 /// The keys and their meanings, for the Help dialog.
 pub const KEYS: [(&str, &str); 19] = [
-    ("Space", "play, pause, or continue a lesson"),
-    (". and ,", "one step forward, one step back"),
-    ("Home, End", "jump to the start or the end"),
-    ("< and >", "slower, faster"),
-    ("n, p", "next note, previous note; in a lesson also → and ←"),
-    ("u, r", "undo, redo"),
-    ("o, a, l", "add a proposer, an acceptor, a learner"),
-    ("x", "start or cancel a partition"),
-    ("m", "heal all links"),
-    ("h", "turn manual delivery on or off"),
+    (mark!("Space"), mark!("play, pause, or continue a lesson")),
+    (mark!(". and ,"), mark!("one step forward, one step back")),
+    ("Home, End", mark!("jump to the start or the end")),
+    (mark!("< and >"), mark!("slower, faster")),
     (
-        "[ and ]",
-        "in manual delivery: select an action; Enter does it, Delete drops the message",
+        "n, p",
+        mark!("next note, previous note; in a lesson also → and ←"),
     ),
-    ("+, −, 0", "zoom in, zoom out, fit everything"),
-    ("1 to 4", "events, rules, messages, state"),
+    ("u, r", mark!("undo, redo")),
+    ("o, a, l", mark!("add a proposer, an acceptor, a learner")),
+    ("x", mark!("start or cancel a partition")),
+    ("m", mark!("heal all links")),
+    ("h", mark!("turn manual delivery on or off")),
+    (
+        mark!("[ and ]"),
+        mark!("in manual delivery: select an action; Enter does it, Delete drops the message"),
+    ),
+    ("+, −, 0", mark!("zoom in, zoom out, fit everything")),
+    (mark!("1 to 4"), mark!("events, rules, messages, state")),
     (
         "f",
-        "presentation mode: a clicker goes forward and back, 1 to 9 open a lesson",
+        mark!("presentation mode: a clicker goes forward and back, 1 to 9 open a lesson"),
     ),
-    ("?", "this help"),
+    ("?", mark!("this help")),
     (
         "Tab",
-        "focus a process, or a message while paused, and then:",
+        mark!("focus a process, or a message while paused, and then:"),
     ),
-    ("Enter", "open its card; Escape closes it"),
-    ("Arrows", "move it; hold Shift for larger steps"),
+    ("Enter", mark!("open its card; Escape closes it")),
+    (
+        mark!("Arrows"),
+        mark!("move it; hold Shift for larger steps"),
+    ),
     (
         "c, t, Delete",
-        "crash or restart it, make it retry now, remove it",
+        mark!("crash or restart it, make it retry now, remove it"),
     ),
 ];
 

@@ -30,6 +30,7 @@ use crate::app::sandbox::partition::partition_bar;
 use crate::app::state::{Build, Dispatch, Page, Screen, enable_tools};
 use crate::app::timeline::Timeline;
 use crate::app::use_session;
+use crate::base::t;
 
 /// Starts the page in the element `#playground`.
 pub fn run() {
@@ -170,7 +171,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
     let close = panel.close();
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
-        <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label="Details">
+        <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label={t!("Details")}>
             { (PARTS.cards)(page, dispatch, &proves) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }

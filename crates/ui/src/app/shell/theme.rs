@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::root;
 use crate::app::browser::storage::{read, write};
+use crate::base::t;
 use crate::view::address::THEMES;
 
 /// The storage key of the chosen theme.
@@ -40,9 +41,13 @@ pub fn Theme(props: &ThemeProps) -> Html {
             theme.set(next);
         })
     };
-    let name = format!("Theme: {}", *theme);
+    let name = match *theme {
+        "light" => t!("Theme: light"),
+        "dark" => t!("Theme: dark"),
+        _ => t!("Theme: auto"),
+    };
     html! {
-        <button type="button" class="icon" title={name.clone()} aria-label={name} {onclick}>
+        <button type="button" class="icon" title={name} aria-label={name} {onclick}>
             <svg class="icon" viewBox="0 0 20 20" aria-hidden="true">
                 <circle cx="10" cy="10" r="7" fill="none" /><path d="M10 3a7 7 0 0 1 0 14z" stroke="none" />
             </svg>

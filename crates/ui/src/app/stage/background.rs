@@ -18,7 +18,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, NoticeAction, Page, StageItem, Tool, ViewAction,
 };
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Command, MessageId, Selector};
 use crate::view::area::Area;
 use crate::view::frame::{Frame, View};
@@ -372,7 +372,7 @@ fn partition(
     };
     let groups = vec![side(true), side(false)];
     if groups.iter().any(Vec::is_empty) {
-        let why = "all processes are on one side of that line; draw it between them";
+        let why = t!("all processes are on one side of that line; draw it between them");
         return dispatch.dispatch(Action::Notice(NoticeAction::Explain(why)));
     }
     dispatch.dispatch(Action::Cluster(ClusterAction::Do(Command::Partition {

@@ -14,6 +14,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 use crate::app::widgets::drawing::append;
+use crate::base::t;
 use crate::scenario::About;
 use crate::simulation::{Envelope, MessageId, Names, Phrase};
 use crate::view::address::Controls;
@@ -80,15 +81,11 @@ pub fn on_page(
 /// Returns a message's accessible name, which begins with its label, and its full description.
 fn describe(names: &Names, envelope: &Envelope, label: &Phrase) -> [String; 2] {
     let [from, to] = [envelope.from, envelope.to].map(|id| names.name(id));
-    let copy = if envelope.copy {
-        format!(", duplicate {}", envelope.id.0)
-    } else {
-        String::new()
-    };
-    [
-        format!("{label} from {from} to {to}{copy}"),
-        names.travels(envelope).to_string(),
-    ]
+    let mut message = t!("{message} from {from} to {to}", message = label);
+    if envelope.copy {
+        message = t!("{message}, duplicate {number}", number = envelope.id.0);
+    }
+    [message, names.travels(envelope).to_string()]
 }
 
 /// Updates the nodes in the painter's layer to match the messages.

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::Active;
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
@@ -133,7 +133,7 @@ pub fn Stage(props: &StageProps) -> Html {
     html! {
         <>
         // The stage takes the focus when the focused element disappears, but it is not a tab stop.
-        <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
+        <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label={t!("Cluster")} tabindex="-1"
             onpointerdown={background.down.clone()} onpointermove={background.pointer_move.clone()}
             onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}
             ontouchend={cancel_click}>
@@ -281,9 +281,13 @@ fn manually_delivered(page: &Page, run: &Run) -> Vec<MessageId> {
 /// Draws a hint if the stage is empty, or has too many links or messages to draw.
 fn hints(page: &Page, cluster: &Cluster, setup: &Setup) -> Html {
     let left_out = if has_too_many_links(setup) {
-        Some("Too many links to draw. Select a process to see its links.")
+        Some(t!(
+            "Too many links to draw. Select a process to see its links."
+        ))
     } else if cluster.count_under_way() > MAX_DRAWN_MESSAGES {
-        Some("Too many messages to draw. Showing the next ones to arrive.")
+        Some(t!(
+            "Too many messages to draw. Showing the next ones to arrive."
+        ))
     } else {
         None
     };
@@ -293,7 +297,7 @@ fn hints(page: &Page, cluster: &Cluster, setup: &Setup) -> Html {
                 <text class="empty" x="50%" y="98%">{ why }</text>
             }
             if setup.processes.is_empty() && page.takes_proposals() {
-                <text class="empty" x="50%" y="50%">{ "Add a proposer and some acceptors to begin." }</text>
+                <text class="empty" x="50%" y="50%">{ t!("Add a proposer and some acceptors to begin.") }</text>
             }
         </>
     }

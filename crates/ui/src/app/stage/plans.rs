@@ -7,7 +7,7 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, press};
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::{ProcessId, ProcessSet, t};
 use crate::history::Run;
 use crate::simulation::{Command, Millis, Setup};
 use crate::view::area::Area;
@@ -72,14 +72,14 @@ pub fn plans(
         let Some(&(Point { x, y }, shape)) = figures.get(usize::from(process.0)) else {
             continue;
         };
-        let doing = look.names.doing(command);
+        let action = look.names.doing(command);
         let says = match frame.compact() {
             // In manual delivery, a click executes the command instead of canceling it.
-            _ if is_manual => format!("let it {doing}"),
-            true => format!("{doing} ×"),
-            false => format!("will {doing} at {at} ms ×"),
+            _ if is_manual => t!("let it {action}"),
+            true => format!("{action} ×"),
+            false => t!("will {action} at {time} ms ×", time = at),
         };
-        let half = says.chars().count() as f64 * CHARACTER / 2.0 + ENDS;
+        let half = columns(&says) as f64 * CHARACTER / 2.0 + ENDS;
         let beside = |side: f64| Area {
             at: Point {
                 x: within(x, half + 2.0, frame.width - half - 2.0),
@@ -106,10 +106,10 @@ pub fn plans(
         };
         plans.push(Plan {
             name: match is_manual {
-                true => format!("Let {} {doing}", look.names.name(process)),
-                false => format!(
-                    "Remove from the script: {} at {at} ms",
-                    look.names.plan(command)
+                true => t!("Let {name} {action}", name = look.names.name(process)),
+                false => t!(
+                    "Remove from the script: {plan}",
+                    plan = timed(&look, command, at)
                 ),
             },
             action: match is_manual {
@@ -173,23 +173,35 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
     let row = |&(at, entry, command): &(Millis, Option<u32>, &Command)| {
         let says = match cluster.is_in_hand() {
             true => look.names.plan(command).to_string(),
-            false => format!("{} at {at} ms", look.names.plan(command)),
+            false => timed(&look, command, at),
         };
-        let name = format!("Remove: {says}");
+        let name = t!("Remove: {plan}", plan = says);
         html! {
             <li>
                 <span class="route">{ says }</span>
                 if entry.is_some() {
-                    { button(dispatch, cancel_action(entry), None, "Remove".into(), Some(name.into())) }
+                    { button(dispatch, cancel_action(entry), None, t!("Remove").into(), Some(name.into())) }
                 }
             </li>
         }
     };
     html! {
         <section class="in-flight" aria-labelledby="planned-title">
-            <h2 id="planned-title">{ format!("Still in the script: {}", planned.len()) }</h2>
-            <ul aria-label="Scripted actions">{ for planned.iter().map(row) }</ul>
-            <div class="actions">{ button(dispatch, cancel_action(None), None, "Remove all scripted actions".into(), None) }</div>
+            <h2 id="planned-title">{ t!("Still in the script: {count}", count = planned.len()) }</h2>
+            <ul aria-label={t!("Scripted actions")}>{ for planned.iter().map(row) }</ul>
+            <div class="actions">{ button(dispatch, cancel_action(None), None, t!("Remove all scripted actions").into(), None) }</div>
         </section>
     }
+}
+
+/// Describes a scripted command with its time.
+fn timed(look: &Look, command: &Command, time: Millis) -> String {
+    t!("{plan} at {time} ms", plan = look.names.plan(command))
+}
+
+/// Returns the width of a text in characters, where an East Asian character counts as two.
+fn columns(text: &str) -> usize {
+    text.chars()
+        .map(|it| 1 + usize::from(it >= '\u{2e80}'))
+        .sum()
 }

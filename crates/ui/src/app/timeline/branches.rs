@@ -8,6 +8,8 @@ use crate::app::parts::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::app::widgets::choice::Choice;
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::history::{Branch, Run, RunId, Session};
 use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;
@@ -64,7 +66,7 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
         });
         html! {
             <button key={id.0} type="button" class="branch" aria-pressed={(id == shown).to_string()} {onclick}>
-                { name(branch) }<span class="from">{ format!(" from {}", run.cluster().moment(branch.fork().time)) }</span>
+                { name(branch) }<span class="from">{ " " }{ t!("from {time}", time = run.cluster().moment(branch.fork().time)) }</span>
             </button>
         }
     };
@@ -81,11 +83,11 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     };
     let delete = Action::History(HistoryAction::DeleteBranch(shown));
     html! {
-        <div class="branches" role="group" aria-label="Branches">
+        <div class="branches" role="group" aria-label={t!("Branches")}>
             { for run.branches().iter().map(choice) }
-            <input key={format!("name-{}", shown.0)} type="text" aria-label="Name of this branch" placeholder="branch name"
+            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("branch name")}
                 autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
-            { button(dispatch, delete, None, "Delete".into(), Some(format!("Delete {}", name(run.branch())).into())) }
+            { button(dispatch, delete, None, t!("Delete").into(), Some(t!("Delete {name}", name = name(run.branch())).into())) }
         </div>
     }
 }
@@ -103,12 +105,12 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
         }
     });
     let option = |(index, run): (usize, &Run)| {
-        let text = format!("{} of {count}", index + 1);
+        let text = t!("{number} of {count}", number = index + 1);
         (run.id().0.to_string().into(), text.into())
     };
     let options: Vec<_> = session.runs().iter().enumerate().map(option).collect();
     let shown = session.run().id().0.to_string();
-    html! { <Choice label="Run" value={shown} {options} {onchoose} /> }
+    html! { <Choice label={t!("Run")} value={shown} {options} {onchoose} /> }
 }
 
 /// Draws the Compare button. It compares this run with another branch or run if there is one, and otherwise acts like
@@ -120,7 +122,7 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     labelled(
         dispatch,
         Action::Compare(CompareAction::Automatic),
-        "Compare with another branch or run".into(),
+        t!("Compare with another branch or run").into(),
     )
 }
 
@@ -130,11 +132,11 @@ pub fn any_rule(dispatch: &Dispatch) -> Html {
     labelled(
         dispatch,
         Action::Compare(CompareAction::AnyRule),
-        PARTS.compare_label.into(),
+        translate(PARTS.compare_label).into(),
     )
 }
 
 fn labelled(dispatch: &Dispatch, action: Action, name: String) -> Html {
     let onclick = press(dispatch, action, None);
-    html! { <button type="button" class="compares" aria-label={name} {onclick}>{ "Compare" }</button> }
+    html! { <button type="button" class="compares" aria-label={name} {onclick}>{ t!("Compare") }</button> }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::diagram::Filter;
 use crate::diagram::strip::{lane_name, lanes};
 use crate::simulation::{Setup, shorten_name};
@@ -48,21 +48,22 @@ impl Margin {
     pub(super) fn new(setup: &Setup, compact: bool, scale: &TimeScale) -> Self {
         let most = if compact { 5 } else { 9 };
         let name = |id| shorten_name(&setup.spec(id).name, most);
-        let option = |kind: &str, id: ProcessId, what: &str| {
+        let option = |kind: &str, id: ProcessId, label: String| {
             let value = format!("{kind}{}", setup.spec(id).name);
-            (value.into(), format!("{what} of {}", name(id)).into())
+            (value.into(), label.into())
         };
         let proposers = setup.ids().filter(|&id| setup.spec(id).roles.proposer);
-        let what = match setup.protocol.has_ballots() {
-            true => "ballots",
-            false => "proposals",
+        let label = |name: String| match setup.protocol.has_ballots() {
+            true => t!("ballots of {name}"),
+            false => t!("proposals of {name}"),
         };
-        let ballots = proposers.map(|id| option("b", id, what));
+        let ballots = proposers.map(|id| option("b", id, label(name(id))));
         let messages = setup.ids().take(MAX_LISTED);
-        let messages = messages.map(|id| option("p", id, "messages"));
-        let all = std::iter::once((ALL.into(), "all messages".into()));
+        let messages =
+            messages.map(|id| option("p", id, t!("messages of {name}", name = name(id))));
+        let all = std::iter::once((ALL.into(), t!("all messages").into()));
         let slots = (1..=SLOTS).filter(|_| profile(setup.protocol).bounds.contains(&Bound::Slots));
-        let slots = slots.map(|slot| (format!("s{slot}").into(), format!("slot {slot}").into()));
+        let slots = slots.map(|slot| (format!("s{slot}").into(), t!("slot {slot}").into()));
         let names = setup.ids().map(|id| lane_name(setup, scale, id, most));
         Self {
             lanes: lanes(setup, scale).into(),

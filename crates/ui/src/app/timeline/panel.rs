@@ -17,6 +17,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Playback};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::drawing::{markup, shared};
+use crate::base::t;
 use crate::diagram::strip::{HEADER, Labels, Strip, sentence};
 use crate::diagram::{Filter, Stroke};
 use crate::history::Run;
@@ -106,10 +107,10 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         .into_iter()
         .flatten();
     html! {
-        <section ref={section.clone()} class="timeline" aria-label="Diagram">
+        <section ref={section.clone()} class="timeline" aria-label={t!("Diagram")}>
             <Splitter {section} {onheight} />
             <div class="bar">
-                <div class="views" role="group" aria-label="View">{ for views.map(button) }</div>
+                <div class="views" role="group" aria-label={t!("View")}>{ for views.map(button) }</div>
                 { branches::runs(&session, dispatch) }
                 { branches::compare(&session, dispatch) }
             </div>
@@ -125,10 +126,10 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 
 fn label(view: View) -> &'static str {
     match view {
-        View::Cluster => "Timed",
-        View::Sequence => "Sequence",
-        View::Lanes => "Lanes",
-        View::Log => "Log",
+        View::Cluster => t!("Timed"),
+        View::Sequence => t!("Sequence"),
+        View::Lanes => t!("Lanes"),
+        View::Log => t!("Log"),
     }
 }
 
@@ -178,9 +179,9 @@ fn Timed(props: &TimelineProps) -> Html {
     html! {
         <>
             <div class="bar timed">
-                <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
+                <Choice class="show" label={t!("Show")} value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
                 <button type="button" aria-pressed={why.to_string()} onclick={toggle(&why)}
-                    title="Highlight the messages that led to the last event">{ "Why?" }</button>
+                    title={t!("Highlight the messages that led to the last event")}>{ t!("Why?") }</button>
                 { zoom_buttons(&window, &render, run.end().time.0 as f64) }
             </div>
             <div class="area" ref={area}>
@@ -286,9 +287,9 @@ fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle,
     html! {
         <>
             <span class="spring"></span>
-            <button type="button" aria-label="Longer time" title="Show a longer time span" onclick={longer}>{ "−" }</button>
-            <button type="button" aria-label="Shorter time" title="Show a shorter time span" onclick={shorter}>{ "+" }</button>
-            <button type="button" aria-label="All: show the whole run" onclick={all}>{ "All" }</button>
+            <button type="button" aria-label={t!("Longer time")} title={t!("Show a longer time span")} onclick={longer}>{ "−" }</button>
+            <button type="button" aria-label={t!("Shorter time")} title={t!("Show a shorter time span")} onclick={shorter}>{ "+" }</button>
+            <button type="button" aria-label={t!("All: show the whole run")} onclick={all}>{ t!("All") }</button>
         </>
     }
 }
@@ -308,7 +309,7 @@ fn cycle_marker((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize)
         <g class="round">
             <rect x={px(from)} y={px(top)} width={px(to - from)} height={px(height)} rx="7" />
             if to - from > CYCLE_LABEL_WIDTH {
-                <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ "↻ repeats forever" }</text>
+                <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ t!("↻ repeats forever") }</text>
             }
         </g>
     }
@@ -366,9 +367,9 @@ fn picture(
     let axis = scale.y(lanes as f64) + 13.0;
     let transform = to_pixels(&scale);
     html! {
-        <svg ref={gestures.svg.clone()} class={classes!("diagram", (why || pointed.is_some()).then_some("dims"))} height={px(height)} role="slider" tabindex="0" aria-label="Time"
+        <svg ref={gestures.svg.clone()} class={classes!("diagram", (why || pointed.is_some()).then_some("dims"))} height={px(height)} role="slider" tabindex="0" aria-label={t!("Time")}
             aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={(instant as u64).to_string()}
-            aria-valuetext={format!("{} of {}, event {next} of {count}", instant as u64, run.cluster().moment(end))}
+            aria-valuetext={t!("{now} of {end}, event {number} of {count}", now = instant as u64, number = next, end = run.cluster().moment(end))}
             onpointerdown={gestures.down()} onpointermove={gestures.pointer_move()}
             onpointerup={gestures.up()} onpointercancel={gestures.cancel()} onpointerleave={gestures.leave()} onkeydown={gestures.keys()}>
             { markup(&strip.phases()) }
@@ -416,8 +417,8 @@ fn to_pixels(scale: &TimeScale) -> String {
 fn empty_hint(run: &Run, scale: &TimeScale, height: f64) -> Html {
     html! {
         <text class="hint" x={px((scale.left + scale.right) / 2.0)} y={px(height / 2.0)}>{ match run.next_due() {
-            Some(_) => "Nothing has happened yet.",
-            None => "Propose a value to begin.",
+            Some(_) => t!("Nothing has happened yet."),
+            None => t!("Propose a value to begin."),
         } }</text>
     }
 }

@@ -4,6 +4,7 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::base::t;
 use crate::view::geometry::{px, within};
 
 /// The minimum and maximum height of the diagram, in pixels.
@@ -85,8 +86,8 @@ pub fn Splitter(props: &SplitterProps) -> Html {
         set(height() + by);
     });
     html! {
-        <div class="edge" role="separator" aria-orientation="horizontal" tabindex="0" aria-label="Height of the diagram"
-            title="Drag to resize the diagram"
+        <div class="edge" role="separator" aria-orientation="horizontal" tabindex="0" aria-label={t!("Height of the diagram")}
+            title={t!("Drag to resize the diagram")}
             aria-valuemin={px(HEIGHTS.0)} aria-valuemax={px(HEIGHTS.1)}
             aria-valuenow={px(within(now, HEIGHTS.0, HEIGHTS.1).round())}
             {onpointerdown} {onpointermove} onpointerup={ends.clone()} onpointercancel={ends} {onkeydown}></div>

@@ -7,6 +7,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::scenario::Place;
 use crate::simulation::Roles;
 
@@ -134,7 +136,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
             })
         };
         html! {
-            <button key={name} type="button" class="place" aria-label={format!("Add {name}")} title={format!("Add {name}: press, or drag it onto the stage")}
+            <button key={name} type="button" class="place" aria-label={t!("Add {role}", role = name)} title={t!("Add {role}: press, or drag it onto the stage", role = name)}
                 onpointerdown={handler(Handlers::down)} onpointermove={handler(Handlers::pointer_move)} onpointerup={handler(Handlers::up)} onpointercancel={handler(Handlers::cancel)} {onclick}>
                 { sign(roles) }
                 <span>{ name }</span>
@@ -148,8 +150,8 @@ pub fn Palette(props: &PaletteProps) -> Html {
     });
     let offered = props.page.profile().palette;
     html! {
-        <div class="palette" role="group" aria-label="Add a process">
-            { for offered.iter().map(|&(roles, name)| button(roles, name)) }
+        <div class="palette" role="group" aria-label={t!("Add a process")}>
+            { for offered.iter().map(|&(roles, name)| button(roles, translate(name))) }
             // Always rendered, so that the buttons keep their nodes during a drag.
             <div key="ghost" aria-hidden="true">{ for ghost }</div>
         </div>

@@ -7,6 +7,7 @@ use super::palette::Palette;
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Tool, ViewAction};
 use crate::app::widgets::buttons::{button, press};
+use crate::base::t;
 use crate::view::geometry::Point;
 
 /// The zoom factor of one button press.
@@ -43,7 +44,7 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
         <div class="build">
             <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
             <button type="button" aria-pressed={is_partitioning.to_string()} onclick={toggle}
-                title="Split the network in two (X)">{ "Partition" }</button>
+                title={t!("Split the network in two (X)")}>{ t!("Partition") }</button>
             if page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
         </div>
     }
@@ -59,21 +60,21 @@ pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
     );
     html! {
         <button type="button" class="chaos" aria-pressed={on.to_string()} {onclick}
-            title="Inject random faults until an invariant is violated">{ "Chaos" }</button>
+            title={t!("Inject random faults until an invariant is violated")}>{ t!("Chaos") }</button>
     }
 }
 
 /// Draws the buttons for tidying up and zooming.
 pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
     let reached = |scale: f64, why: &'static str| (page.stage.view.scale == scale).then_some(why);
-    let whole = reached(1.0, "everything is shown");
-    let close = reached(crate::view::frame::CLOSEST, "this is the maximum zoom");
+    let whole = reached(1.0, t!("everything is shown"));
+    let close = reached(crate::view::frame::CLOSEST, t!("this is the maximum zoom"));
     html! {
-        <div class="zoom" role="group" aria-label="View">
-            { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }
-            { button(dispatch, zoom(page, 1.0 / ZOOM_STEP), whole, "−".into(), Some("Zoom out".into())) }
-            { button(dispatch, zoom(page, ZOOM_STEP), close, "+".into(), Some("Zoom in".into())) }
-            { button(dispatch, zoom(page, 0.01), whole, "Fit".into(), Some("Fit: show everything".into())) }
+        <div class="zoom" role="group" aria-label={t!("View")}>
+            { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, t!("Tidy").into(), Some(t!("Tidy up: arrange all processes").into())) }
+            { button(dispatch, zoom(page, 1.0 / ZOOM_STEP), whole, "−".into(), Some(t!("Zoom out").into())) }
+            { button(dispatch, zoom(page, ZOOM_STEP), close, "+".into(), Some(t!("Zoom in").into())) }
+            { button(dispatch, zoom(page, 0.01), whole, t!("Fit").into(), Some(t!("Fit: show everything").into())) }
         </div>
     }
 }

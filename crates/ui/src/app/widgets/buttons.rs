@@ -80,3 +80,13 @@ pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
 pub fn manual_link(page: &str, label: &'static str) -> Html {
     html! { <a href={format!("./manual/{page}")} target="_blank">{ label }</a> }
 }
+
+/// Renders a button that has only a label.
+pub fn plain_button(label: AttrValue, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" {onclick}>{ label }</button> }
+}
+
+/// Renders a button that shows a cross, and has `name` as its accessible name.
+pub fn close_button(name: AttrValue, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="icon" aria-label={name} {onclick}>{ "×" }</button> }
+}

@@ -9,22 +9,26 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::has_focus;
 use crate::app::browser::layout_effect::use_layout_effect;
+use crate::app::rich_text::with_label;
 use crate::app::state::{Action, Build, Dialog, DialogAction, Dispatch, Page};
+use crate::app::widgets::buttons::close_button;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 
 impl Dialog {
-    /// Returns the dialog's name, which is the default label of its button.
+    /// Returns the dialog's English name, whose translation is the default label of its button.
     fn name(self) -> &'static str {
         if let Some((name, _)) = Page::dialog_words(self) {
             return name;
         }
         match self {
             Self::Solution => "Solution",
-            Self::Scenarios => "Scenarios",
-            Self::Challenges => "Challenges",
-            Self::Share => "Share",
-            Self::Embed => "Embed",
+            Self::Scenarios => mark!("Scenarios"),
+            Self::Challenges => mark!("Challenges"),
+            Self::Share => mark!("Share"),
+            Self::Embed => mark!("Embed"),
             Self::Trace => "Your trace",
-            Self::Help => "Help",
+            Self::Help => mark!("Help"),
         }
     }
 
@@ -35,19 +39,19 @@ impl Dialog {
         }
         match self {
             Self::Solution => "A solution",
-            Self::Scenarios => "Lessons and scenarios",
-            Self::Challenges => "Challenges",
-            Self::Share => "Share this moment",
-            Self::Embed => "Embed this in your page",
+            Self::Scenarios => t!("Lessons and scenarios"),
+            Self::Challenges => t!("Challenges"),
+            Self::Share => t!("Share this moment"),
+            Self::Embed => t!("Embed this in your page"),
             Self::Trace => "Check your implementation",
-            Self::Help => "How Paxos agrees",
+            Self::Help => t!("How Paxos agrees"),
         }
     }
 }
 
 /// Draws the placeholder for content that a script loads on demand. The script removes it.
 pub fn loading_placeholder() -> Html {
-    html! { <p class="nothing" role="status">{ "Loading… If nothing appears, close this and open it again." }</p> }
+    html! { <p class="nothing" role="status">{ t!("Loading… If nothing appears, close this and open it again.") }</p> }
 }
 
 /// Returns the action that opens a dialog.
@@ -114,16 +118,13 @@ struct WithButtonProps {
 #[component]
 fn WithButton(props: &WithButtonProps) -> Html {
     let dialog = props.dialog;
-    let name = dialog.name().to_ascii_lowercase();
+    let name = translate(dialog.name());
     let class = match dialog {
         Dialog::Challenges => "goals".into(),
         Dialog::Scenarios => "scenarios".into(),
-        _ => name.replace(' ', "-"),
+        _ => dialog.name().to_ascii_lowercase().replace(' ', "-"),
     };
-    let full = props
-        .label
-        .as_ref()
-        .map(|label| format!("{}: {label}", dialog.name()));
+    let full = props.label.as_ref().map(|label| with_label(name, label));
     let (node, button) = (use_node_ref(), use_node_ref());
     let opener = use_mut_ref(|| None::<HtmlElement>);
     use_modal(props.content.is_some(), &node, &button, &opener);
@@ -160,7 +161,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
         <>
             if !props.hidden {
                 <button ref={button} type="button" class={format!("opens-{class}")} aria-haspopup="dialog" aria-label={full} {onclick}>
-                    if let Some(label) = &props.label { <span>{ label }</span>{ "▾" } } else { { dialog.name() } }
+                    if let Some(label) = &props.label { <span>{ label }</span>{ "▾" } } else { { name } }
                 </button>
             }
             // In browsers that support `closedby`, a click outside the dialog closes it.
@@ -170,7 +171,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
                     // banner landmark for screen readers.
                     <header role="none">
                         <h2 id={heading}>{ dialog.title() }</h2>
-                        <button type="button" class="icon" aria-label={format!("Close {name}")} onclick={closes}>{ "×" }</button>
+                        { close_button(t!("Close {dialog}", dialog = name.to_ascii_lowercase()).into(), closes) }
                     </header>
                     { content.clone() }
                 }

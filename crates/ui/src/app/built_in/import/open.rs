@@ -8,6 +8,8 @@ use super::program::opens_in_editor;
 use super::validator::{Source, validate};
 use crate::app::import::files::read_text;
 use crate::app::state::{Action, Dispatch, OpenAction, Page, ReadError, UserInput};
+use crate::base::i18n::translate;
+use crate::base::mark;
 use crate::scenario::limits;
 use crate::scenario::sniff::is_text_script;
 use paxos_conform::conform::is_log;
@@ -40,7 +42,7 @@ pub fn open_files(input: UserInput, _: &Page, dispatch: &Dispatch) {
             reading.go_on();
         }
         UserInput::Text(text) => {
-            let name = "Pasted text";
+            let name = mark!("Pasted text");
             if opens_in_editor(name, &text) {
                 return;
             }
@@ -48,7 +50,7 @@ pub fn open_files(input: UserInput, _: &Page, dispatch: &Dispatch) {
                 let (name, trace) = (name.into(), text.into());
                 return validate(Source { name, trace }, &dispatch);
             }
-            let files = vec![(name.into(), Ok(text))];
+            let files = vec![(translate(name).into(), Ok(text))];
             dispatch.dispatch(Action::Open(OpenAction::Files { files, left: 0 }));
         }
     }

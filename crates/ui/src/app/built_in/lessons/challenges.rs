@@ -5,6 +5,10 @@
 
 use yew::prelude::*;
 
+use crate::app::rich_text::th;
+use crate::app::widgets::buttons::{button, plain_button};
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
 use crate::simulation::{Command, Event};
 
@@ -13,7 +17,6 @@ use crate::app::lessons::card::next_lesson;
 use crate::app::state::{
     Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page,
 };
-use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::dialog;
 
 /// The storage key of the solved challenges.
@@ -101,9 +104,9 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<Mouse
     };
     let (challenge, standing) = (started.goal, standing(page, started));
     let (class, text) = match &standing {
-        Standing::Reached(how) => ("fine", format!("✓ Solved{}: {how}", in_moves(moves(page)))),
+        Standing::Reached(how) => ("fine", solved(moves(page), how)),
         Standing::Open(how) => ("open", how.clone()),
-        Standing::Void(why) => ("wrong", (*why).to_owned()),
+        Standing::Void(why) => ("wrong", translate(why).to_owned()),
     };
     let is_solved = matches!(standing, Standing::Reached(_));
     let again = Action::Challenge(ChallengeAction::Start(Some(challenge)));
@@ -111,22 +114,22 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<Mouse
         <section class="story goal" aria-labelledby="goal-title" data-goal={challenge.id} data-standing={class}>
             <div class="notes">
                 <div class="note shown">
-                    <h2 id="goal-title">{ format!("Challenge: {}", challenge.title) }</h2>
-                    <p>{ challenge.task }</p>
+                    <h2 id="goal-title">{ t!("Challenge: {title}", title = translate(challenge.title)) }</h2>
+                    <p>{ translate(challenge.task) }</p>
                     <p class={classes!("standing", class)} role="status">{ text }</p>
                     if is_solved {
-                        <p class="explanation">{ challenge.explanation }</p>
+                        <p class="explanation">{ translate(challenge.explanation) }</p>
                     } else {
-                        <details><summary>{ "Hint" }</summary><p>{ challenge.hint }</p></details>
+                        <details><summary>{ t!("Hint") }</summary><p>{ translate(challenge.hint) }</p></details>
                     }
                 </div>
             </div>
             <div class="walk">
-                { button(dispatch, Action::Challenge(ChallengeAction::Start(None)), None, "Leave the challenge".into(), None) }
+                { button(dispatch, Action::Challenge(ChallengeAction::Start(None)), None, t!("Leave the challenge").into(), None) }
                 if challenge.impossible && !is_solved {
-                    <button type="button" onclick={oncheck.clone()}>{ "Ask the model checker" }</button>
+                    { plain_button(t!("opens English" @ "Ask the model checker").into(), oncheck.clone()) }
                 }
-                { button(dispatch, again, None, "Retry".into(), None) }
+                { button(dispatch, again, None, t!("Retry").into(), None) }
             </div>
             { next_buttons(challenge, is_solved, dispatch) }
             if is_solved {
@@ -136,13 +139,26 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<Mouse
     }
 }
 
-/// Returns a phrase such as " in 3 moves". It is empty for 0 moves, as when the model checker has proved the task
-/// impossible.
-fn in_moves(moves: usize) -> String {
-    match moves {
-        0 => String::new(),
-        1 => " in 1 move".into(),
-        moves => format!(" in {moves} moves"),
+/// Says that a challenge is solved in `count` moves, and how.
+fn solved(count: usize, how: &str) -> String {
+    match count {
+        0 => t!("✓ Solved: {how}"),
+        _ => t!("✓ Solved in {count} move: {how}" | "✓ Solved in {count} moves: {how}"),
+    }
+}
+
+/// Says whether a challenge has been solved, and in how few moves. Zero means that the number is unknown.
+fn best_result(fewest: Option<usize>) -> Html {
+    let Some(count) = fewest else {
+        return t!("Not solved yet").into();
+    };
+    let solved = html! { <b>{ t!("✓ Solved") }</b> };
+    match count {
+        0 => solved,
+        _ => th!(
+            "{solved} in {moves} move" | "{solved} in {moves} moves",
+            moves = Html::from(count)
+        ),
     }
 }
 
@@ -154,11 +170,11 @@ fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) 
     let (next, label) = match following {
         Some(next) => (
             Action::Challenge(ChallengeAction::Start(Some(next))),
-            "Next challenge",
+            t!("Next challenge"),
         ),
         None => (
             Action::Dialog(DialogAction::Open(Dialog::Challenges)),
-            "All challenges",
+            t!("All challenges"),
         ),
     };
     let lesson = CoursePosition::after_challenge(challenge);
@@ -166,7 +182,7 @@ fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) 
         <div class="alternatives">
             if is_solved { { button(dispatch, next, None, label.into(), None) } }
             { for lesson.map(|lesson| next_lesson(lesson, dispatch, None)) }
-            if is_solved && challenge.by_hand { { button(dispatch, share, None, "Share solution".into(), None) } }
+            if is_solved && challenge.by_hand { { button(dispatch, share, None, t!("Share solution").into(), None) } }
         </div>
     }
 }
@@ -194,22 +210,19 @@ pub fn challenge_list(page: &Page, dispatch: &Dispatch) -> Html {
         html! {
             <li key={challenge.id}>
                 <button type="button" {onclick} class={classes!(fewest.is_some().then_some("seen"))} aria-current={is_open.then_some("true")}>
-                    <strong>{ challenge.title }</strong>
-                    <span>{ challenge.task }</span>
-                    <span class="state">{ match fewest {
-                        None => html! { "Not solved yet" },
-                        Some(moves) => html! { <><b>{ "✓ Solved" }</b>{ in_moves(moves) }</> },
-                    } }</span>
+                    <strong>{ translate(challenge.title) }</strong>
+                    <span>{ translate(challenge.task) }</span>
+                    <span class="state">{ best_result(fewest) }</span>
                 </button>
             </li>
         }
     };
     html! {
         <>
-            <p>{ "Solve each challenge in as few moves as you can. A move is anything you do to the cluster." }</p>
+            <p>{ t!("Solve each challenge in as few moves as you can. A move is anything you do to the cluster.") }</p>
             <div class="shelf">
                 <ol>{ for GOALS.iter().filter(|challenge| !challenge.by_hand).map(entry) }</ol>
-                <h3>{ "Manual delivery: you are the network" }</h3>
+                <h3>{ t!("Manual delivery: you are the network") }</h3>
                 <ol>{ for GOALS.iter().filter(|challenge| challenge.by_hand).map(entry) }</ol>
             </div>
         </>

@@ -4,7 +4,12 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
+use crate::app::look::run_title;
+use crate::app::rich_text::th;
 use crate::app::state::library::{NOT_LOADED, after_download};
+use crate::app::widgets::buttons::{edit_notes, plain_button, press};
+use crate::base::i18n::{translate, translate_in};
+use crate::base::t;
 use crate::history::Run;
 use crate::scenario::text::EXAMPLE;
 use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in, has_library};
@@ -19,7 +24,6 @@ use crate::app::session::file::save;
 use crate::app::state::{
     Action, Build, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, matches_query,
 };
-use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
@@ -32,8 +36,8 @@ pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Returns a scenario's title, or a default if it has none.
 fn title(scenario: &Scenario) -> &str {
-    match scenario.title.as_str() {
-        "" => "Your own cluster",
+    match scenario.shown_title() {
+        "" => t!("Your own cluster"),
         title => title,
     }
 }
@@ -43,21 +47,21 @@ fn title(scenario: &Scenario) -> &str {
 pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     let scenario = run.scenario();
     if run.narration().is_some() && !run.title().is_empty() {
-        return run.title();
+        return run_title(run);
     }
     let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
     let lesson = lessons.find(|lesson| page.is_quiz_on() && lesson.id == scenario.id);
     match lesson {
-        Some(lesson) => lesson.question,
-        None if is_shown && page.teaching.hides_future() => "Your guess",
+        Some(lesson) => translate_in(lesson.id, lesson.question),
+        None if is_shown && page.teaching.hides_future() => t!("Your guess"),
         None => title(scenario),
     }
 }
 
 /// Draws the library with a button labeled “Lessons”, for a lesson's header.
 pub fn lessons_button(page: &Page, dispatch: &Dispatch) -> Html {
-    button(page, dispatch, "Lessons".into())
+    button(page, dispatch, t!("Lessons").into())
 }
 
 fn button(page: &Page, dispatch: &Dispatch, label: AttrValue) -> Html {
@@ -76,11 +80,13 @@ pub struct LibraryProps {
 /// Downloads the scenarios that are not lessons, and returns why they are not there yet.
 #[hook]
 fn use_download() -> Option<&'static str> {
-    let problem = use_state_eq(|| (!has_library()).then_some("More scenarios are loading…"));
+    let problem = use_state_eq(|| (!has_library()).then_some(t!("More scenarios are loading…")));
     let setter = problem.setter();
     use_effect_with((), move |()| {
         if !has_library() {
-            after_download(move |has_succeeded| setter.set((!has_succeeded).then_some(NOT_LOADED)));
+            after_download(move |has_succeeded| {
+                setter.set((!has_succeeded).then_some(translate(NOT_LOADED)))
+            });
         }
     });
     *problem
@@ -97,28 +103,6 @@ pub fn Library(props: &LibraryProps) -> Html {
     });
     let word = use_state_eq(String::new);
     let wanted = lowercase(word.trim());
-    // Search everything that a user may remember of a scenario, including its notes.
-    let meets = |scenario: &Scenario, group: &str| {
-        let notes = scenario
-            .notes
-            .iter()
-            .map(|note| scenario.filled_in(&note.text));
-        let texts = [&scenario.title, &scenario.summary, &scenario.id];
-        let texts = texts
-            .into_iter()
-            .map(|text| &**text)
-            .chain([group])
-            .chain(
-                COURSE
-                    .iter()
-                    .filter(|lesson| lesson.id == scenario.id)
-                    .flat_map(|lesson| [lesson.question, lesson.seen]),
-            )
-            .map(str::to_owned)
-            .chain(notes);
-        let all: String = texts.map(|text| lowercase(&text) + " ").collect();
-        matches_query(&all, &wanted)
-    };
     let oninput = {
         let word = word.setter();
         on_typed(move |typed| word.set(typed))
@@ -134,26 +118,29 @@ pub fn Library(props: &LibraryProps) -> Html {
     // Yields the title of each scenario's group, in the order of the library.
     let mut groups = GROUPS
         .iter()
-        .flat_map(|&(title, count)| std::iter::repeat_n(title, count));
+        .flat_map(|&(title, count)| std::iter::repeat_n(translate(title), count));
     let found = all.iter().enumerate().filter_map(|(index, scenario)| {
         let group = groups.next()?;
         Some((
             index,
-            scenario.as_ref().filter(|it| meets(it, group))?.clone(),
+            scenario
+                .as_ref()
+                .filter(|it| meets(it, group, &wanted))?
+                .clone(),
         ))
     });
     let found = Vec::from_iter(found);
     html! {
         <>
-            <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
+            <p>{ th!("Each lesson builds on the previous one. Prefer to read? {article} and {sequel}", article = paxos_article(), sequel = log_article()) }</p>
             { starting_points(dispatch) }
             { other_runs(page, dispatch) }
-            <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
+            <input type="search" aria-label={t!("Search scenarios")} placeholder={t!("search: crash, duel, quorum")} value={(*word).clone()} {oninput} />
             <p class="unseen" role="status">
-                { if wanted.is_empty() { String::new() } else { format!("{} scenario{}", found.len(), if found.len() == 1 { "" } else { "s" }) } }
+                { if wanted.is_empty() { String::new() } else { t!("{count} scenario" | "{count} scenarios", count = found.len()) } }
             </p>
             if found.is_empty() && problem.is_none() {
-                <p class="nothing">{ "No scenario matches." }</p>
+                <p class="nothing">{ t!("No scenario matches.") }</p>
             }
             <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />
             if let Some(problem) = problem { <p class="nothing" role="status">{ problem }</p> }
@@ -167,16 +154,16 @@ fn run_details(run: &Run) -> String {
     let setup = &run.scenario().setup;
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let has_log = setup.protocol.has_log();
-    let role = if has_log { "server" } else { "acceptor" };
-    let mut details = vec![match acceptors.count() {
-        1 => format!("1 {role}"),
-        count => format!("{count} {role}s"),
+    let count = acceptors.count();
+    let mut details = vec![match has_log {
+        true => t!("{count} server" | "{count} servers"),
+        false => t!("{count} acceptor" | "{count} acceptors"),
     }];
     // In a replicated log's run, the first value is the built-in no-op, so skip it.
     let values = run.values().iter().skip(has_log.into()).take(3);
     details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
     details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
-    details.extend(run.has_notes().then(|| "with notes".into()));
+    details.extend(run.has_notes().then(|| t!("with notes").into()));
     details.join(" · ")
 }
 
@@ -191,14 +178,14 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
             true => edit_notes(dispatch, run.id()),
             false => press(dispatch, show, None),
         };
-        let title = format!("Run {}: {} ", index + 1, shorten(shown_title(page, run), 60));
+        let title = t!("Run {number}: {title}", number = index + 1, title = shorten(shown_title(page, run), 60)) + " ";
         html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
     });
     let buttons = Vec::from_iter(runs);
     html! {
         if !buttons.is_empty() {
-            <section class="own" aria-label="Your other runs">
-                <h3>{ "Your other runs" }</h3>
+            <section class="own" aria-label={t!("Your other runs")}>
+                <h3>{ t!("Your other runs") }</h3>
                 <div class="other-runs">{ buttons }</div>
             </section>
         }
@@ -223,20 +210,20 @@ fn FilesSection(props: &LibraryProps) -> Html {
         Callback::from(move |_: MouseEvent| dispatch.dispatch(dialog::open(dialog)))
     };
     html! {
-        <section class="own" aria-label="Your files">
-            <h3>{ "Your files" }</h3>
+        <section class="own" aria-label={t!("Your files")}>
+            <h3>{ t!("Your files") }</h3>
             <div class="actions">
-                <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
-                <button type="button" onclick={onsave}>{ "Save scenario" }</button>
-                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
+                <OpenFiles label={t!("Open a file")} dispatch={dispatch.clone()} />
+                { plain_button(t!("Save scenario").into(), onsave) }
+                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ t!("Edit scenario") }</button>
                 // The Share dialog has the buttons that export a run.
-                <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
-                <button type="button" onclick={opens(Dialog::Trace)}>{ "Check your implementation" }</button>
+                { plain_button(t!("Export this run").into(), opens(Dialog::Share)) }
+                { plain_button(t!("opens English" @ "Check your implementation").into(), opens(Dialog::Trace)) }
             </div>
             if *editing {
                 <Editor page={page.clone()} dispatch={dispatch.clone()} />
             } else {
-                <p>{ "A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page." }</p>
+                <p>{ t!("A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page.") }</p>
             }
             <RecoveredSessions />
         </section>
@@ -254,8 +241,8 @@ fn save_scenario(page: &Page, dispatch: &Dispatch) {
     let (file, text) = file_of_run(&name, Some(scenario), run);
     let saved = save(&file, "application/json", &text);
     dispatch.dispatch(Action::Notice(match saved {
-        true => NoticeAction::Announce(format!("Saved {file}.")),
-        false => NoticeAction::Warn(format!("This browser could not save {file}.")),
+        true => NoticeAction::Announce(t!("Saved {file}.")),
+        false => NoticeAction::Warn(t!("This browser could not save {file}.")),
     }));
 }
 
@@ -288,10 +275,10 @@ fn Editor(props: &LibraryProps) -> Html {
     };
     html! {
         <>
-            <textarea aria-label="Scenario as JSON" aria-invalid={(!wrong.is_empty()).to_string()} aria-describedby="scenario-wrong"
+            <textarea aria-label={t!("Scenario as JSON")} aria-invalid={(!wrong.is_empty()).to_string()} aria-describedby="scenario-wrong"
                 rows="14" spellcheck="false" autocomplete="off" value={(*text).clone()} {oninput} />
             <p id="scenario-wrong" class="wrong" role="alert">{ &*wrong }</p>
-            <div class="actions"><button type="button" class="primary" onclick={take}>{ "Apply changes" }</button></div>
+            <div class="actions"><button type="button" class="primary" onclick={take}>{ t!("Apply changes") }</button></div>
         </>
     }
 }
@@ -318,8 +305,8 @@ fn RecoveredSessions() -> Html {
         });
         html! {
             <div key={name.clone()} class="actions">
-                <button type="button" onclick={onsave}>{ format!("Save {name}") }</button>
-                <button type="button" onclick={ondelete}>{ format!("Delete {name}") }</button>
+                { plain_button(t!("Save {name}").into(), onsave) }
+                { plain_button(t!("Delete {name}").into(), ondelete) }
             </div>
         }
     };
@@ -328,20 +315,60 @@ fn RecoveredSessions() -> Html {
     }
     html! {
         <>
-            <h3>{ "Recovered sessions" }</h3>
-            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. The runs of another tab also join this session when the page next loads, if they fit." }</p>
+            <h3>{ t!("Recovered sessions") }</h3>
+            <p>{ t!("This page could not read these sessions, or another tab replaced them. You can save each one as a file. The runs of another tab also join this session when the page next loads, if they fit.") }</p>
             { for names.iter().map(entry) }
         </>
     }
 }
 
 fn starting_points(dispatch: &Dispatch) -> Html {
-    let start = |label: &'static str, action| html! { <button type="button" onclick={press(dispatch, Action::Open(action), None)}>{ label }</button> };
+    let start = |label: &'static str, action| {
+        plain_button(label.into(), press(dispatch, Action::Open(action), None))
+    };
     html! {
         <div class="actions">
-            { start("Start with a blank canvas", OpenAction::Blank) }
-            { start("Five servers, S1 to S5", OpenAction::Servers) }
-            { start("Write a run as text", OpenAction::Script(EXAMPLE.into())) }
+            { start(t!("Start with a blank canvas"), OpenAction::Blank) }
+            { start(t!("Five servers, S1 to S5"), OpenAction::Servers) }
+            { start(t!("Write a run as text"), OpenAction::Script(EXAMPLE.into())) }
         </div>
     }
+}
+
+/// Links to the article about single-decree Paxos.
+pub fn paxos_article() -> Html {
+    html! { <a href="./paxos-explained.html">{ t!("opens English" @ "Paxos, explained by breaking it") }</a> }
+}
+
+/// Links to the article about Multi-Paxos.
+pub fn log_article() -> Html {
+    html! { <a href="./paxos-log.html">{ t!("opens English" @ "From one value to a log") }</a> }
+}
+
+/// Returns whether the texts of a scenario or the title of its group match a lowercase query.
+fn meets(scenario: &Scenario, group: &str, query: &str) -> bool {
+    // Search everything that a user may remember of a scenario, including its notes.
+    let notes = scenario
+        .notes
+        .iter()
+        .map(|note| scenario.filled_in(&note.text));
+    let texts = [
+        scenario.shown_title(),
+        scenario.shown_summary(),
+        &scenario.id,
+        group,
+    ];
+    let texts = texts
+        .into_iter()
+        .chain(
+            COURSE
+                .iter()
+                .filter(|lesson| lesson.id == scenario.id)
+                .flat_map(|lesson| [lesson.question, lesson.seen])
+                .map(|text| translate_in(&scenario.id, text)),
+        )
+        .map(str::to_owned)
+        .chain(notes);
+    let all: String = texts.map(|text| lowercase(&text) + " ").collect();
+    matches_query(&all, query)
 }

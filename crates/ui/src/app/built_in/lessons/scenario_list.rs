@@ -3,6 +3,8 @@
 
 use yew::prelude::*;
 
+use crate::base::i18n::{translate, translate_in};
+use crate::base::t;
 use crate::scenario::{COURSE, GROUPS, Lesson, Scenario};
 
 use super::picture::picture;
@@ -44,11 +46,11 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
                     class={classes!(seen.then_some("seen"), is_next.then_some("next"))}
                     aria-current={(props.open == id).then_some("true")}>
                     <Picture scenario={scenario.clone()} />
-                    <strong>{ for lesson.map(|_| format!("{}. ", index + 1)) }{ &scenario.title }</strong>
+                    <strong>{ for lesson.map(|_| format!("{}. ", index + 1)) }{ scenario.shown_title() }</strong>
                     <span>{ about(lesson, scenario, seen) }</span>
                     <span class="state">
-                        if is_next { <b>{ "Next" }</b>{ " · " } }
-                        if seen { <b>{ "✓ Seen" }</b>{ " · " } }
+                        if is_next { <b>{ t!("lesson" @ "Next") }</b>{ " · " } }
+                        if seen { <b>{ t!("✓ Seen") }</b>{ " · " } }
                         { length(scenario) }
                     </span>
                 </button>
@@ -76,7 +78,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
             .filter(|(index, _)| these.contains(index));
         let is_open =
             these.start < COURSE.len() || own.clone().any(|(_, one)| props.open == one.id);
-        section(title, is_open, own.map(entry).collect())
+        section(translate(title), is_open, own.map(entry).collect())
     });
     html! {
         <div class="shelf">
@@ -88,11 +90,12 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
 /// Draws the question that a lesson answers, or the answer once the user has seen the lesson. Other scenarios show
 /// their summary.
 fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
-    match lesson {
-        Some(lesson) if seen => html! { lesson.seen },
-        Some(lesson) => html! { lesson.question },
-        None => html! { &scenario.summary },
-    }
+    let text = match lesson {
+        Some(lesson) if seen => translate_in(lesson.id, lesson.seen),
+        Some(lesson) => translate_in(lesson.id, lesson.question),
+        None => scenario.shown_summary(),
+    };
+    text.into()
 }
 
 /// Estimates how long a scenario takes to watch and read.
@@ -102,9 +105,14 @@ fn length(scenario: &Scenario) -> String {
         (words * PER_WORD).max(PER_NOTE) + PER_STRETCH
     });
     match notes.sum::<f64>() {
-        seconds if seconds < 55.0 => format!("{} seconds", (seconds / 10.0).round() as u32 * 10),
-        seconds if seconds < 90.0 => "a minute".into(),
-        seconds => format!("{} minutes", (seconds / 60.0).round() as u32),
+        seconds if seconds < 55.0 => t!(
+            "{count} second" | "{count} seconds",
+            count = (seconds / 10.0).round() as u32 * 10
+        ),
+        seconds => t!(
+            "a minute" | "{count} minutes",
+            count = (seconds / 60.0).round() as u32
+        ),
     }
 }
 

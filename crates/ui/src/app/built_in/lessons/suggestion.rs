@@ -8,6 +8,7 @@ use crate::app::state::{
     ViewAction,
 };
 use crate::app::widgets::buttons::press;
+use crate::base::t;
 use crate::scenario::built_in;
 
 /// Draws the button that leads to where the reader can follow the lesson's suggestion.
@@ -19,15 +20,15 @@ pub fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
             event
         });
         let label = if page.is_experiment() {
-            "Start over"
+            t!("Start over")
         } else {
-            "Try it"
+            t!("Try it")
         };
         return Some(html! { <button type="button" class="try" {onclick}>{ label }</button> });
     };
     let label = match suggestion {
-        Suggestion::Scenario(id) => format!("Open “{}”", built_in(id)?.title),
-        _ if !page.is_sandbox() => "Try it in the sandbox".into(),
+        Suggestion::Scenario(id) => t!("Open “{title}”", title = built_in(id)?.shown_title()),
+        _ if !page.is_sandbox() => t!("Try it in the sandbox").into(),
         Suggestion::Rule(_) | Suggestion::Sandbox => return None,
     };
     let dispatch = dispatch.clone();

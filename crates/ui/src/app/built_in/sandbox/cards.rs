@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::state::Dispatch;
 use crate::app::widgets::buttons::command_button;
-use crate::base::{Amnesia, ProcessId};
+use crate::base::{Amnesia, ProcessId, t};
 use crate::protocol::Kind;
 use crate::simulation::{Cluster, Command, Setup};
 
@@ -12,8 +12,8 @@ use crate::simulation::{Cluster, Command, Setup};
 pub fn amnesia(setup: &Setup, cluster: &Cluster, dispatch: &Dispatch, process: ProcessId) -> Html {
     html! {
         <details>
-            <summary>{ "Crash with amnesia" }</summary>
-            <p class="nothing">{ "It loses its stored state." }</p>
+            <summary>{ t!("Crash with amnesia") }</summary>
+            <p class="nothing">{ t!("It loses its stored state.") }</p>
             <div class="actions">{ amnesia_actions(setup, cluster, dispatch, process) }</div>
         </details>
     }
@@ -26,23 +26,18 @@ fn amnesia_actions(
     process: ProcessId,
 ) -> Html {
     let kinds = [
-        (Amnesia::ALL, "everything"),
-        (Amnesia::PROMISE, "the promise"),
-        (Amnesia::VOTE, "the vote"),
+        (Amnesia::ALL, t!("Crash, forgetting everything")),
+        (Amnesia::PROMISE, t!("Crash, forgetting the promise")),
+        (Amnesia::VOTE, t!("Crash, forgetting the vote")),
     ];
     let has_ballots = setup.protocol.has_ballots();
     // A protocol without ballots has no promise to forget, so offer only the vote.
     kinds
         .into_iter()
         .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
-        .map(|(amnesia, what)| {
+        .map(|(amnesia, label)| {
             let crash = Command::Crash { process, amnesia };
-            command_button(
-                cluster,
-                dispatch,
-                crash,
-                format!("Crash, forgetting {what}"),
-            )
+            command_button(cluster, dispatch, crash, label)
         })
         .collect()
 }
@@ -50,18 +45,18 @@ fn amnesia_actions(
 /// Explains a kind of message, in its sender's words.
 pub fn meaning(kind: Kind) -> &'static str {
     match kind {
-        Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
-        Kind::Promise => "Phase 1b: I promise. Here is my last vote, if I have one.",
-        Kind::Accept => "Phase 2a: vote for this value.",
-        Kind::Accepted => "Phase 2b: I voted.",
-        Kind::Nack => "No: I have promised a higher ballot.",
-        Kind::Suggest => "Vote for this value.",
-        Kind::Voted => "I voted for this value and will not vote again.",
-        Kind::Ask => "I am missing the log from this slot on. What was chosen?",
-        Kind::Tell => "This command is chosen for this slot.",
-        Kind::Request => "Please execute this command.",
-        Kind::Reply => "Your command is done.",
-        Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
-        Kind::Grant => "Until this grant expires, I will not promise or vote for anyone else.",
+        Kind::Prepare => t!("Phase 1a: will you promise to ignore every lower ballot?"),
+        Kind::Promise => t!("Phase 1b: I promise. Here is my last vote, if I have one."),
+        Kind::Accept => t!("Phase 2a: vote for this value."),
+        Kind::Accepted => t!("Phase 2b: I voted."),
+        Kind::Nack => t!("No: I have promised a higher ballot."),
+        Kind::Suggest => t!("Vote for this value."),
+        Kind::Voted => t!("I voted for this value and will not vote again."),
+        Kind::Ask => t!("I am missing the log from this slot on. What was chosen?"),
+        Kind::Tell => t!("This command is chosen for this slot."),
+        Kind::Request => t!("Please execute this command."),
+        Kind::Reply => t!("Your command is done."),
+        Kind::Heartbeat => t!("I am the leader, and the log is chosen up to here."),
+        Kind::Grant => t!("Until this grant expires, I will not promise or vote for anyone else."),
     }
 }

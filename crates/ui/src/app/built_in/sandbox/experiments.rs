@@ -5,6 +5,8 @@ use yew::prelude::*;
 
 use crate::app::state::{Action, ClusterAction, Dispatch, Experiment, Page};
 use crate::app::widgets::buttons::button;
+use crate::base::i18n::translate;
+use crate::base::t;
 
 /// Draws a row of buttons above the cluster, if it offers experiments.
 pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
@@ -13,12 +15,12 @@ pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
     }
     let offer = |(experiment, label): (Experiment, &'static str)| {
         let action = Action::Cluster(ClusterAction::Experiment(experiment));
-        button(dispatch, action, None, label.into(), None)
+        button(dispatch, action, None, translate(label).into(), None)
     };
     html! {
         <div class="experiments">
-            <div role="group" aria-label="Experiments">{ for Experiment::ALL.map(offer) }</div>
-            <p aria-live="polite">{ page.experiment_caption().unwrap_or("Pick an experiment, or select a server and choose Crash.") }</p>
+            <div role="group" aria-label={t!("Experiments")}>{ for Experiment::ALL.map(offer) }</div>
+            <p aria-live="polite">{ page.experiment_caption().unwrap_or(t!("Pick an experiment, or select a server and choose Crash.")) }</p>
         </div>
     }
 }

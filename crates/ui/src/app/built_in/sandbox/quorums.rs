@@ -6,12 +6,13 @@
 use web_sys::SubmitEvent;
 use yew::prelude::*;
 
-use crate::base::{ProcessId, ProcessSet, Quorum, Quorums};
+use crate::app::widgets::buttons::{button, plain_button};
+use crate::base::i18n::full_stop;
+use crate::base::{ProcessId, ProcessSet, Quorum, Quorums, t};
 use crate::simulation::{Cluster, Setup, Uneven, read_quorums, read_shape, write_quorums};
 
 use crate::app::browser::dom::on_typed;
 use crate::app::state::{Action, ClusterAction, Dispatch};
-use crate::app::widgets::buttons::button;
 
 /// Draws the sizes with their buttons, whether the quorums intersect, and the form for custom quorums.
 pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
@@ -22,14 +23,24 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
         Quorum::Weight { .. } | Quorum::Sets(_) => None,
     });
     let (meet, says) = intersection_verdict(quorums, setup);
+    let promises = [
+        t!("promises"),
+        t!("Decrease the quorum of promises"),
+        t!("Increase the quorum of promises"),
+    ];
+    let votes = [
+        t!("votes"),
+        t!("Decrease the quorum of votes"),
+        t!("Increase the quorum of votes"),
+    ];
     html! {
         <>
-            <h3>{ "Quorums" }</h3>
+            <h3>{ t!("Quorums") }</h3>
             if let [Some(one), Some(two)] = sized {
                 if has_ballots {
-                    { size(quorums, "promises", one, dispatch, |to| (to, two)) }
+                    { size(quorums, promises, one, dispatch, |to| (to, two)) }
                 }
-                { size(quorums, "votes", two, dispatch, |to| (one, to)) }
+                { size(quorums, votes, two, dispatch, |to| (one, to)) }
             }
             <p class={if meet { "fine" } else { "wrong" }}>{ says }</p>
             if has_ballots {
@@ -42,14 +53,14 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
 /// Draws one quorum size, `now`, with its − and + buttons. `sizes` turns a new value into the sizes of both phases.
 fn size(
     quorums: &Quorums,
-    label: &'static str,
+    [label, decrease, increase]: [&'static str; 3],
     now: u16,
     dispatch: &Dispatch,
     sizes: impl Fn(u16) -> (u16, u16),
 ) -> Html {
     let count = quorums.acceptors().len();
-    let more = (now >= count).then_some("there are no more acceptors");
-    let less = (now <= 1).then_some("a quorum needs at least one member");
+    let more = (now >= count).then_some(t!("there are no more acceptors"));
+    let less = (now <= 1).then_some(t!("a quorum needs at least one member"));
     let change = |to: u16| {
         let (one, two) = sizes(to);
         Action::Cluster(ClusterAction::SetQuorums(one, two))
@@ -57,9 +68,9 @@ fn size(
     html! {
         <div class="size" role="group" aria-label={label}>
             <span>{ label }</span>
-            { button(dispatch, change(now.saturating_sub(1)), less, "−".into(), Some(format!("Decrease the quorum of {label}").into())) }
-            <output>{ format!("{now} of {count}") }</output>
-            { button(dispatch, change(now + 1), more, "+".into(), Some(format!("Increase the quorum of {label}").into())) }
+            { button(dispatch, change(now.saturating_sub(1)), less, "−".into(), Some(decrease.into())) }
+            <output>{ t!("{number} of {count}", number = now) }</output>
+            { button(dispatch, change(now + 1), more, "+".into(), Some(increase.into())) }
         </div>
     }
 }
@@ -74,24 +85,28 @@ fn intersection_verdict(quorums: &Quorums, setup: &Setup) -> (bool, String) {
     // intersect, as majorities do.
     if !setup.protocol.has_ballots() {
         return match 2 * quorums.phase2() > quorums.acceptors().len() {
-            true => (true, "✓ Any two quorums have an acceptor in common.".into()),
+            true => (
+                true,
+                t!("✓ Any two quorums have an acceptor in common.").into(),
+            ),
             false => (
                 false,
-                "✗ Two quorums can have no acceptor in common, so two values can be chosen.".into(),
+                t!("✗ Two quorums can have no acceptor in common, so two values can be chosen.")
+                    .into(),
             ),
         };
     }
     match quorums.apart() {
         None => (
             true,
-            "✓ Every phase 1 quorum intersects every phase 2 quorum.".into(),
+            t!("✓ Every phase 1 quorum intersects every phase 2 quorum.").into(),
         ),
         Some((promise, vote)) => (
             false,
-            format!(
-                "✗ Two quorums can have no acceptor in common, so a proposer can miss a chosen value: {} can promise after {} voted.",
-                list(&promise),
-                list(&vote)
+            t!(
+                "✗ Two quorums can have no acceptor in common, so a proposer can miss a chosen value: {promisers} can promise after {voters} voted.",
+                promisers = list(&promise),
+                voters = list(&vote)
             ),
         ),
     }
@@ -157,17 +172,17 @@ fn CustomQuorums(props: &CustomQuorumsProps) -> Html {
     let shape = |(label, text): &(&'static str, String)| shape_button(label, text, setup, &texts);
     html! {
         <details class="others">
-            <summary>{ "Weights, sets and shapes" }</summary>
+            <summary>{ t!("Weights, sets and shapes") }</summary>
             <form {onsubmit}>
-                <p>{ "Enter a size or sets. “A,B | C,D” means either pair; “2 of A,B,C + 1 of D,E” means two from the first group and one from the second." }</p>
-                { field(0, "Phase 1 quorums", "2, or A,B | C,D") }
-                { field(1, "Phase 2 quorums", "2, or A,B | C,D") }
-                { field(2, "Weights", "A=2") }
+                <p>{ t!("Enter a size or sets. “A,B | C,D” means either pair; “2 of A,B,C + 1 of D,E” means two from the first group and one from the second.") }</p>
+                { field(0, t!("Phase 1 quorums"), t!("2, or A,B | C,D")) }
+                { field(1, t!("Phase 2 quorums"), t!("2, or A,B | C,D")) }
+                { field(2, t!("Weights"), "A=2") }
                 if !wrong.is_empty() {
                     <p class="wrong" role="alert">{ &*wrong }</p>
                 }
                 <p class="fields">
-                    <button type="submit" class="primary">{ "Use these quorums" }</button>
+                    <button type="submit" class="primary">{ t!("Use these quorums") }</button>
                     { for shapes.iter().map(shape) }
                 </p>
             </form>
@@ -207,7 +222,7 @@ fn shape_button(
             texts.set([promises, votes, String::new()]);
         }
     });
-    html! { <button type="button" {onclick}>{ label }</button> }
+    plain_button(label.into(), onclick)
 }
 
 /// Returns the labels and definitions of the predefined quorum shapes, if there are enough acceptors for them.
@@ -222,9 +237,9 @@ fn shapes(setup: &Setup) -> Vec<(&'static str, String)> {
     }
     let rows: Vec<String> = names.chunks(half).map(|row| row.join(",")).collect();
     let rows = rows.join("|");
-    let mut shapes = vec![("Grid", format!("grid: {rows}"))];
+    let mut shapes = vec![(t!("Grid"), format!("grid: {rows}"))];
     if names.len() >= 6 {
-        shapes.push(("Any 2 of each half", format!("2 of each: {rows}")));
+        shapes.push((t!("Any 2 of each half"), format!("2 of each: {rows}")));
     }
     shapes
 }
@@ -239,11 +254,11 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
         Ok(size) => Ok((Some(size), Vec::new())),
         Err(_) => match read_quorums(text, &acceptor) {
             Ok(sets) => Ok((None, sets)),
-            Err(why) => Err(format!("{what}: {why}.")),
+            Err(why) => Err(t!("{label}: {text}.", label = what, text = why)),
         },
     };
-    let (phase1, promises) = phase(&texts[0], "Phase 1 quorums")?;
-    let (phase2, votes) = phase(&texts[1], "Phase 2 quorums")?;
+    let (phase1, promises) = phase(&texts[0], t!("Phase 1 quorums"))?;
+    let (phase2, votes) = phase(&texts[1], t!("Phase 2 quorums"))?;
     let mut weights = Vec::new();
     for part in texts[2]
         .split(',')
@@ -255,7 +270,10 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
             Some((acceptor(name.trim())?, weight.trim().parse::<u16>().ok()?))
         });
         let weight = read.ok_or_else(|| {
-            format!("Weights: {part:?} must be an acceptor and a number, as in A=2.")
+            t!(
+                "Weights: {entry} must be an acceptor and a number, as in A=2.",
+                entry = format!("{part:?}")
+            )
         })?;
         weights.push(weight);
     }
@@ -271,6 +289,6 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
     wanted.uneven = uneven.clone();
     match wanted.quorums() {
         Ok(_) => Ok(ClusterAction::SetCustomQuorums(phase1, phase2, uneven)),
-        Err(why) => Err(format!("{why}.")),
+        Err(why) => Err(full_stop(&why)),
     }
 }

@@ -9,11 +9,14 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
+use crate::app::rich_text::{th, with_space};
 use crate::app::state::Suggestion;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
 };
 use crate::app::widgets::buttons::button;
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::{Setup, shorten_name};
@@ -23,8 +26,13 @@ use crate::view::pseudocode::{self, Line, ran};
 fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
     let mut parts = pseudocode::of(setup.protocol);
     let [membership, lease] = pseudocode::of_extensions();
-    parts.extend(setup.extensions.window.map(|_| ("Membership", membership)));
-    parts.extend(setup.extensions.lease.map(|_| ("Lease", lease)));
+    parts.extend(
+        setup
+            .extensions
+            .window
+            .map(|_| (mark!("Membership"), membership)),
+    );
+    parts.extend(setup.extensions.lease.map(|_| (mark!("Lease"), lease)));
     parts
 }
 
@@ -58,11 +66,11 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         let open = changed > 0 || rules.iter().any(is_suggested);
         let remark = match changed {
             0 => rules.len().to_string(),
-            _ => format!("{changed} of {} changed", rules.len()),
+            _ => t!("{changed} of {count} changed", count = rules.len()),
         };
         html! {
             if !rules.is_empty() {
-                <Fold title={format!("{name} rules")} {remark} {open}>
+                <Fold title={t!("{part} rules", part = translate(name))} {remark} {open}>
                     { for rules.iter().map(|&(rule, line)| switch(setup, dispatch, rule, line, is_suggested(&(rule, line)), !page.is_experiment())) }
                 </Fold>
             }
@@ -71,8 +79,8 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let listing = |(name, lines): &(&'static str, Vec<Line>)| {
         html! {
             <>
-                <h3>{ *name }</h3>
-                <ol translate="no" class="code" aria-label={format!("Pseudocode for the {}", name.to_ascii_lowercase())}>
+                <h3>{ translate(name) }</h3>
+                <ol translate="no" class="code" aria-label={t!("Pseudocode for the {part}", part = translate(name).to_ascii_lowercase())}>
                     { for lines.iter().map(|line| code(setup, &now, line, wrong(line))) }
                 </ol>
             </>
@@ -84,18 +92,18 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         .filter(|(_, failure)| failure.is_some())
         .count();
     let remark = if violated == 0 {
-        "all hold".into()
+        t!("all hold").into()
     } else {
-        format!("{violated} violated")
+        t!("{count} violated" | "{count} violated", count = violated)
     };
     html! {
-        <section class="rules" aria-label="Rules">
-            <p class="nothing">{ "Open a group and check a rule to break it. The run then starts over." }</p>
+        <section class="rules" aria-label={t!("Rules")}>
+            <p class="nothing">{ t!("Open a group and check a rule to break it. The run then starts over.") }</p>
             { for parts.iter().map(group) }
-            <Fold title="Pseudocode" remark="" open={validation.is_some()}>
+            <Fold title={t!("Pseudocode")} remark="" open={validation.is_some()}>
                 { for parts.iter().map(listing) }
             </Fold>
-            <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
+            <Fold title={t!("Invariants")} {remark} open=false>{ invariants(run, dispatch) }</Fold>
         </section>
     }
 }
@@ -131,9 +139,15 @@ fn switch(
     is_original: bool,
 ) -> Html {
     let is = setup.has_rule(rule);
-    let name = format!("Compare with and without it: {}", rule.label());
+    let name = t!("Compare with and without it: {rule}", rule = rule.label());
     let action = Action::Compare(CompareAction::Rule(rule));
-    let compare = button(dispatch, action, None, "Compare".into(), Some(name.into()));
+    let compare = button(
+        dispatch,
+        action,
+        None,
+        t!("Compare").into(),
+        Some(name.into()),
+    );
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         // After a click, Space should play the run, and not switch the rule back.
@@ -142,20 +156,21 @@ fn switch(
         }
         dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))
     });
+    let id = html! { <span translate="no">{ rule.name() }</span> };
     html! {
         <div class={classes!("switch", rule.is_variant().then_some("variant"), is_suggested.then_some("suggested"))} key={rule.name()} data-rule={rule.name()}>
             <label class="check">
                 <input type="checkbox" checked={is} {onchange} />
-                <span>{ rule.label() }{ " " }<small><span translate="no">{ rule.name() }</span> if rule.is_variant() { { ", safe" } }</small>
-                    if is_suggested && is_original { <small class="task" aria-hidden="true">{ "Switch this rule, then press Play." }</small> }</span>
+                <span>{ rule.label() }{ " " }<small>{ if rule.is_variant() { th!("{rule}, safe", rule = id) } else { id } }</small>
+                    if is_suggested && is_original { <small class="task" aria-hidden="true">{ t!("Switch this rule, then press Play.") }</small> }</span>
             </label>
             <details>
-                <summary aria-label={format!("Why: {}", rule.label())}>{ "Why" }</summary>
+                <summary aria-label={t!("Why: {rule}", rule = rule.label())}>{ t!("Why") }</summary>
                 if rule.is_variant() {
-                    <p class="variant">{ "A safe variant of this rule. You can confirm that with the model checker." }</p>
+                    <p class="variant">{ t!("A safe variant of this rule. You can confirm that with the model checker.") }</p>
                 }
                 <p>{ rule.meaning() }</p>
-                <p class="source">{ format!("Changes “{line}”. ") }{ rule.source() }</p>
+                <p class="source">{ with_space(&t!("Changes “{line}”.")) }{ rule.source() }</p>
                 { compare }
             </details>
         </div>
@@ -200,13 +215,13 @@ fn code(setup: &Setup, now: &[(&'static str, String)], line: &Line, wrong: Optio
                 <span class="by">{ format!("◂ {name}") }</span>
             }
             if let Some(place) = wrong {
-                <span class="by broken">{ format!("violated at {place}") }</span>
+                <span class="by broken">{ t!("violated at {place}") }</span>
             }
             if off {
-                <span class="by broken">{ "broken" }</span>
+                <span class="by broken">{ t!("broken") }</span>
             }
             if varies {
-                <span class="by variant">{ "variant" }</span>
+                <span class="by variant">{ t!("variant") }</span>
             }
         </li>
     }
@@ -217,9 +232,9 @@ fn invariants(run: &Run, dispatch: &Dispatch) -> Html {
         html! {
             <li key={invariant.name()} class={if failure.is_some() { "wrong" } else { "fine" }} data-invariant={invariant.name()}
                 data-holds={failure.is_none().to_string()}>
-                <span>{ if failure.is_some() { "✗ " } else { "✓ " } }<strong>{ invariant.name() }</strong></span>
+                <span>{ if failure.is_some() { "✗ " } else { "✓ " } }<strong>{ translate(invariant.name()) }</strong></span>
                 if let Some(failure) = failure {
-                    { button(dispatch, Action::Time(TimeAction::Seek(failure.at)), None, format!("violated at {}", run.cluster().moment(failure.at)).into(), None) }
+                    { button(dispatch, Action::Time(TimeAction::Seek(failure.at)), None, t!("violated at {time}", time = run.cluster().moment(failure.at)).into(), None) }
                 }
                 <span class="meaning">{ invariant.meaning() }</span>
             </li>
@@ -232,14 +247,18 @@ fn invariants(run: &Run, dispatch: &Dispatch) -> Html {
 pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let cluster = session.run().cluster();
-    let all = cluster.invariants().count();
+    let count = cluster.invariants().count();
     let mut broken = cluster
         .invariants()
         .filter(|(_, failure)| failure.is_some());
     let (class, sign, text) = match broken.next() {
-        None => ("fine", "✓", format!("{all} of {all} invariants hold")),
-        Some((Invariant::Agreement, _)) => ("wrong", "⚠", "agreement is violated".into()),
-        Some(_) => ("wrong", "⚠", "an invariant is violated".into()),
+        None => (
+            "fine",
+            "✓",
+            t!("{count} of {count} invariant holds" | "{count} of {count} invariants hold"),
+        ),
+        Some((Invariant::Agreement, _)) => ("wrong", "⚠", t!("agreement is violated").into()),
+        Some(_) => ("wrong", "⚠", t!("an invariant is violated").into()),
     };
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

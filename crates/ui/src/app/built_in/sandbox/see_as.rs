@@ -2,23 +2,23 @@
 
 use yew::prelude::*;
 
-use crate::base::ProcessId;
+use crate::app::widgets::buttons::{plain_button, press};
+use crate::base::{ProcessId, t};
 use crate::history::Run;
 
 use crate::app::sandbox::cards::card_name;
 use crate::app::state::{Action, Dispatch, Page, ViewAction};
-use crate::app::widgets::buttons::press;
 
 /// Draws the switch, for the popover of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {
     let is_seen = page.seen_as(run) == Some(id);
     let (label, next) = match is_seen {
-        true => ("See everything".into(), None),
+        true => (t!("See everything").into(), None),
         false => {
             let name = card_name(&run.scenario().setup, id);
-            (format!("See what {name} knows"), Some(id))
+            (t!("See what {name} knows"), Some(id))
         }
     };
     let onclick = press(dispatch, Action::View(ViewAction::SeeAs(next)), None);
-    html! { <button type="button" {onclick}>{ label }</button> }
+    plain_button(label.into(), onclick)
 }

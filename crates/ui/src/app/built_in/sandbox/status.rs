@@ -2,10 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::base::{Ballot, ProcessId, Value, Vote};
+use crate::app::rich_text::{th, with_label, with_space};
+use crate::base::i18n::{full_stop, sentences};
+use crate::base::{Ballot, ProcessId, Value, Vote, t, tp};
 use crate::history::Run;
 use crate::protocol::Tally;
-use crate::simulation::{Cluster, Obstacle, Phrase, Token};
+use crate::simulation::{Cluster, Obstacle, Phrase};
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 use crate::view::title::changed_rules;
 
@@ -41,11 +43,11 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let line = match cluster.chosen() {
         _ if step.is_some() && !page.is_at_rest() => Html::default(),
         None if !why.is_empty() => {
-            html! { <p class="open">{ look.prose(&format!("Nothing is chosen yet. {why}")) }</p> }
+            html! { <p class="open">{ look.prose(&t!("Nothing is chosen yet. {why}")) }</p> }
         }
         None if obstacle.is_some() => Html::default(),
         _ if is_log => log_progress(page, run, &look, obstacle.is_some()),
-        None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
+        None => html! { <p class="open">{ t!("Nothing is chosen yet.") }</p> },
         Some(vote) => chosen_line(cluster, &look, vote, !conflicts.is_empty()),
     };
     let mut conflicts = conflicts.into_iter().peekable();
@@ -55,10 +57,10 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         None if page.follows_notes() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
-            let says = format!(
-                "An invariant was violated at {}. {}",
-                cluster.moment(at),
-                invariant.violation()
+            let says = t!(
+                "An invariant was violated at {time}. {violation}",
+                time = cluster.moment(at),
+                violation = invariant.violation()
             );
             Some(html! { <p class="obstacle">{ says }</p> })
         }),
@@ -76,32 +78,37 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
         && run.is_fresh()
         && page.is_sandbox()
     {
-        let missing = if obstacle == Obstacle::NoAcceptor {
-            "acceptors, which vote on values. Three can survive a crash"
+        let says = if obstacle == Obstacle::NoAcceptor {
+            t!("A cluster needs acceptors, which vote on values. Three can survive a crash.")
         } else {
-            "a proposer, which suggests a value"
+            t!("A cluster needs a proposer, which suggests a value.")
         };
-        return html! { <p class="open" data-obstacle="">{ format!("A cluster needs {missing}.") }</p> };
+        return html! { <p class="open" data-obstacle="">{ says }</p> };
     }
     let effect = match (cluster.chosen(), obstacle) {
-        (Some(_), _) if is_log => "No further slot can be chosen",
-        (Some(_), _) => "No further ballot can succeed",
-        (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
-        (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => "Nothing can be chosen",
-        (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
+        (Some(_), _) if is_log => t!("No further slot can be chosen"),
+        (Some(_), _) => t!("No further ballot can succeed"),
+        (None, Obstacle::SplitVote { .. }) => t!("Nothing can ever be chosen"),
+        (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => {
+            t!("Nothing can be chosen")
+        }
+        (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => t!("Nothing can be proposed"),
     };
     // Avoid the word “quorum” for the protocol without ballots, which needs no such term.
     let is_early = !run.scenario().setup.protocol.has_ballots();
     let cause = match obstacle {
         Obstacle::TooFewAcceptors { of: 1, .. } if is_early => {
-            "the only machine that decides is down".into()
+            t!("the only machine that decides is down").into()
         }
         Obstacle::TooFewAcceptors { up, need, of } if is_early => {
-            format!("it takes {need} of {of} acceptors, and {up} can vote")
+            t!(
+                "it takes {need} of {total} acceptors, and {up} can vote",
+                total = of
+            )
         }
         _ => obstacle.to_string(),
     };
-    let says = format!("{effect}: {cause}.");
+    let says = t!("{label}: {text}.", label = effect, text = cause);
     html! { <p class="obstacle" data-obstacle="">{ says }</p> }
 }
 
@@ -114,33 +121,32 @@ fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     let progress = match run.scenario().setup.workload {
         _ if is_blocked || is_violated => String::new(),
         Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
-            "Press Play to start the cluster.".into()
+            t!("Press Play to start the cluster.").into()
         }
-        Some(_) => format!(
-            "{} {}",
+        Some(_) => sentences([
             leadership(cluster, &look.names),
-            minorities(cluster, &look.names)
-        ),
-        None => format!(
-            "{} {}",
-            chosen_slots(cluster),
-            minorities(cluster, &look.names)
-        ),
+            minorities(cluster, &look.names),
+        ]),
+        None => sentences([chosen_slots(cluster), minorities(cluster, &look.names)]),
     };
     let progress = match is_violated {
         true => progress,
-        false => upcoming_change(cluster, &look.names) + &progress,
+        false => sentences([
+            upcoming_change(cluster, &look.names).trim_end().into(),
+            progress,
+        ]),
     };
-    html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
+    html! { if !progress.is_empty() { <p class="open">{ progress }</p> } }
 }
 
 /// Says which value is chosen and who voted for it. Unless another value is chosen too (`has_conflict`), also says who
 /// has learned it.
 fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -> Html {
     let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
-    let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
+    let count = tally.map_or(0, |tally| usize::from(tally.voted_by.len()));
+    let who = tally.map_or_else(Phrase::default, |tally| match count {
         // Too many names to read, so count them.
-        many if many > 8 => Phrase(vec![format!("{many} acceptors").into()]),
+        9.. => tp!("{count} acceptor" | "{count} acceptors"),
         _ => look.names.list(&tally.voted_by),
     });
     let value = look.names.value(vote.value);
@@ -152,16 +158,24 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
         .map(|vote| vote.ballot)
         .max()
         .map(|ballot| look.names.ballot(ballot));
+    let chosen = html! { <strong>{ look.phrase(&tp!("{value} is chosen")) }</strong> };
+    let votes = look.phrase(&voted(look, who, count, vote.ballot));
+    let text = match again {
+        Some(ballot) => th!(
+            "{chosen}: {votes}; {ballot} carries the same value.",
+            ballot = look.phrase(&Phrase(vec![ballot]))
+        ),
+        None => th!("{label}: {text}.", label = chosen, text = votes),
+    };
+    // Leave out the learners if a conflict needs the room.
+    let next = match has_conflict {
+        true => Html::default(),
+        false => who_has_learned(cluster, look, vote.value),
+    };
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
-            <strong>{ look.phrase(&Phrase(vec![value, " is chosen".into()])) }</strong>
-            { ": " }{ look.phrase(&who) }
-            { look.phrase(&Phrase(voted(look, vote.ballot))) }
-            { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
-            { ". " }
-            // Leave out the learners if a conflict needs the room.
-            if !has_conflict { { who_has_learned(cluster, look, vote.value) } }
+            { th!("sentences" @ "{text} {next}") }
         </p>
     }
 }
@@ -171,7 +185,9 @@ pub fn changed_rules_banner(page: &Page) -> Html {
     let setup = &page.scenario().setup;
     let list = |class: &'static str, are_variants: bool| {
         let (heading, labels) = changed_rules(setup, are_variants)?;
-        Some(html! { <span {class}><b>{ heading }{ ": " }</b>{ labels }{ ". " }</span> })
+        Some(
+            html! { <span {class}><b>{ with_label(&heading, "") }</b>{ with_space(&full_stop(&labels)) }</span> },
+        )
     };
     html! {
         if !setup.rules().is_empty() {
@@ -185,38 +201,40 @@ pub fn changed_rules_banner(page: &Page) -> Html {
 fn process_view_line(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     if setup.protocol.has_log() {
-        let says = format!(
-            "You see only what {} has done and heard.",
-            setup.spec(id).shown()
+        let says = t!(
+            "You see only what {name} has done and heard.",
+            name = setup.spec(id).shown()
         );
         let back = button(
             dispatch,
             Action::View(ViewAction::SeeAs(None)),
             None,
-            "See everything".into(),
+            t!("See everything").into(),
             None,
         );
         return html! { <div class="status" role="status"><p class="open">{ says }</p>{ back }</div> };
     }
     let known = run.known_by(id);
     let look = Look::new(setup, &known);
-    let mut says = vec![look.names.process(id)];
-    match known.chosen() {
-        Some(vote) => says.extend([
-            " knows that ".into(),
-            look.names.value(vote.value),
-            " is chosen.".into(),
-        ]),
-        None => says.push(" does not know yet whether a value is chosen.".into()),
-    }
-    html! { <div class="status" role="status"><p class="open">{ look.phrase(&Phrase(says)) }</p></div> }
+    let name = look.names.process(id);
+    let says = match known.chosen() {
+        Some(vote) => tp!(
+            "{name} knows that {value} is chosen.",
+            value = look.names.value(vote.value)
+        ),
+        None => tp!("{name} does not know yet whether a value is chosen."),
+    };
+    html! { <div class="status" role="status"><p class="open">{ look.phrase(&says) }</p></div> }
 }
 
-/// Returns the phrase " voted in" with the ballot, or " voted for it" if the protocol has no ballots.
-fn voted(look: &Look, ballot: Ballot) -> Vec<Token> {
+/// Says that `count` voters voted, and in which ballot if the protocol has ballots.
+fn voted(look: &Look, voters: Phrase, count: usize, ballot: Ballot) -> Phrase {
     match ballot.is_none() {
-        true => vec![" voted for it".into()],
-        false => vec![" voted in ".into(), look.names.ballot(ballot)],
+        true => tp!("{voters} voted for it" | "{voters} voted for it"),
+        false => tp!(
+            "{voters} voted in {ballot}" | "{voters} voted in {ballot}",
+            ballot = look.names.ballot(ballot)
+        ),
     }
 }
 
@@ -229,12 +247,15 @@ fn conflicts(cluster: &Cluster, look: &Look) -> Vec<Html> {
     let conflicts = tallies
         .filter(|tally| quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first);
     let says = |tally: &Tally| {
-        let mut phrase = vec![look.names.value(tally.vote.value)];
-        phrase.push(" is chosen too: ".into());
-        phrase.extend(look.names.list(&tally.voted_by).0);
-        phrase.extend(voted(look, tally.vote.ballot));
-        phrase.push(". ".into());
-        look.phrase(&Phrase(phrase))
+        let (voters, value) = (&tally.voted_by, look.names.value(tally.vote.value));
+        let votes = voted(
+            look,
+            look.names.list(voters),
+            usize::from(voters.len()),
+            tally.vote.ballot,
+        );
+        let text = tp!("{value} is chosen too: {votes}.");
+        look.phrase(&tp!("sentences" @ "{text} {next}", next = ""))
     };
     conflicts.map(says).collect()
 }
@@ -251,15 +272,14 @@ fn who_has_learned(cluster: &Cluster, look: &Look, value: Value) -> Html {
         .map(|(id, _)| id)
         .collect();
     if learners().next().is_none() {
-        return html! { { "This cluster has no learner." } };
+        return t!("This cluster has no learner.").into();
     }
     if knowing.is_empty() {
-        return html! { { "No learner has heard enough votes." } };
+        return t!("No learner has heard enough votes.").into();
     }
-    let verb = if knowing.len() == 1 {
-        " has learned it."
-    } else {
-        " have learned it."
-    };
-    html! { <>{ look.phrase(&look.names.list(&knowing.into_iter().collect())) }{ verb }</> }
+    let count = knowing.len();
+    let learners = look.names.list(&knowing.into_iter().collect());
+    look.phrase(&tp!(
+        "{learners} has learned it." | "{learners} have learned it."
+    ))
 }

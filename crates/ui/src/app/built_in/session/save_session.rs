@@ -6,6 +6,7 @@ use std::cell::Cell;
 use super::storage::{SESSION, Saved, save_session as save};
 use crate::app::browser::dom::{on_window, root, text};
 use crate::app::state::{Action, Dispatch, NoticeAction, Page};
+use crate::base::t;
 
 thread_local! {
     /// Whether the session in local storage was saved by this tab.
@@ -30,7 +31,7 @@ pub fn save_session(page: &Page, dispatch: &Dispatch) {
     }
     // Warn only once, until saving works again.
     if !WARNED.replace(!is_saved) && !is_saved {
-        let why = "Browser storage is unavailable, so a reload will lose this session.";
+        let why = t!("Browser storage is unavailable, so a reload will lose this session.");
         dispatch.dispatch(Action::Notice(NoticeAction::Warn(why.into())));
     }
 }
@@ -42,7 +43,9 @@ pub fn watch_other_tabs(dispatch: Dispatch) {
         // A removal, which happens while a session is being moved, is not an overwrite.
         let over = key.as_deref() == Some(SESSION) && text(event, "newValue").is_some();
         if over && OURS.take() {
-            let why = "Another tab has overwritten the saved session. A reload opens the one that changed last. Use Share to get a link to this run.";
+            let why = t!(
+                "Another tab has overwritten the saved session. A reload opens the one that changed last. Use Share to get a link to this run."
+            );
             dispatch.dispatch(Action::Notice(NoticeAction::Warn(why.into())));
         }
     });

@@ -8,6 +8,7 @@
 
 use std::cell::RefCell;
 
+use crate::base::t;
 use crate::history::Session;
 use crate::scenario::limits::{KEPT, KEPT_EVENTS};
 
@@ -66,12 +67,9 @@ pub fn load_session() -> Option<Result<Session, String>> {
     if restored.is_ok() {
         LAST.set(Some(text.clone()));
     }
-    Some(restored.map_err(|error| {
-        let now = match quarantine(&text) {
-            true => "It was moved to Recovered sessions",
-            false => "There is no room for a backup, so your new changes will not be saved",
-        };
-        format!("The saved session cannot be read: {error}. {now}.")
+    Some(restored.map_err(|error| match quarantine(&text) {
+        true => t!("The saved session cannot be read: {error}. It was moved to Recovered sessions."),
+        false => t!("The saved session cannot be read: {error}. There is no room for a backup, so your new changes will not be saved."),
     }))
 }
 

@@ -13,6 +13,7 @@ use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::Stage;
 use crate::app::state::{Action, Page, TimeAction};
+use crate::base::t;
 use crate::scenario::first;
 
 /// Returns the names of the processes that the user has clicked in the still picture of `index.html`, and unchecks
@@ -73,7 +74,7 @@ pub fn Demo() -> Html {
     html! {
         <>
             <Stage page={Page::clone(&page)} painter={ByAddress(painter)} dispatch={dispatch.clone()} {svg} />
-            <div class="status"><p role="status">{ caption }</p><button type="button" onclick={restart}>{ "Start over" }</button></div>
+            <div class="status"><p role="status">{ caption }</p><button type="button" onclick={restart}>{ t!("Start over") }</button></div>
         </>
     }
 }

@@ -17,6 +17,7 @@ use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction};
 use crate::app::timeline::any_rule;
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::menu::Menu;
+use crate::base::t;
 use crate::scenario::{COURSE, Scenario};
 
 /// Draws the header. `views` are the buttons that open panels.
@@ -33,14 +34,14 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
         focus_stage();
         event
     });
-    let leave = html! { <button type="button" class="leave" onclick={leave}>{ "Open in sandbox" }</button> };
+    let leave = html! { <button type="button" class="leave" onclick={leave}>{ t!("Open in sandbox") }</button> };
     html! {
         <header class="top lesson">
             { brand(dispatch) }
             <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, session.run()) }</span></p>
             { lessons_button(page, dispatch) }
             { leave.clone() }
-            <Menu label="More" sign="⋯" class="popup">
+            <Menu label={t!("More")} sign="⋯" class="popup">
                 // This button is repeated in the menu for phones, which have no room for it in the header.
                 { leave }
                 { views }
@@ -62,5 +63,5 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
 fn place(scenario: &Scenario) -> Option<Html> {
     let index = COURSE.iter().position(|lesson| lesson.id == scenario.id)?;
     let (place, count) = (index + 1, COURSE.len());
-    Some(html! { <b>{ format!("Lesson {place} of {count}") }</b> })
+    Some(html! { <b>{ t!("Lesson {number} of {count}", number = place) }</b> })
 }

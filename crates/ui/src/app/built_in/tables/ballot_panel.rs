@@ -11,6 +11,7 @@ use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Page};
+use crate::base::t;
 use crate::simulation::Envelope;
 use crate::view::address::Controls;
 use crate::view::lecture::magnification;
@@ -73,7 +74,7 @@ pub fn BallotPanel(
     html! {
         <div class={classes!("ledger", "ballot-panel", viewer.is_some().then_some("unknown"))} ref={place}>
             <div class="sheets">{ cached(drawn) }</div>
-            if let Some(viewer) = viewer { <p>{ format!("{viewer} cannot see this table of all votes.") }</p> }
+            if let Some(viewer) = viewer { <p>{ t!("{name} cannot see this table of all votes.", name = viewer) }</p> }
         </div>
     }
 }

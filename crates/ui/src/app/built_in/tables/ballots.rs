@@ -11,8 +11,10 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::log_table::grid::{self, Grid};
 use crate::app::look::Look;
+use crate::app::rich_text::{th, wrap_words};
 use crate::app::state::{Action, Dispatch, TimeAction};
-use crate::base::shorten_name;
+use crate::base::i18n::translate;
+use crate::base::{shorten_name, t};
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::simulation::{Envelope, Fact};
@@ -100,15 +102,18 @@ pub(super) fn ballots(
                 .any(|cell| cell.mark == mark)
     };
     let keys = table.legend.iter().filter(|(mark, _)| needs_key(*mark));
-    let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ means }</span> });
+    let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ translate(means) }</span> });
     let left_out =
         (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
     let heads = match table.columns.is_empty() {
-        true => html! { <td class="none">{ "No ballot has started." }</td> },
+        true => html! { <td class="none">{ t!("No ballot has started.") }</td> },
         false => table.columns.iter().map(|it| head(&look, it)).collect(),
     };
     let grid = Grid {
-        head: (html! { <span class="unseen">{ "acceptor" }</span> }, heads),
+        head: (
+            html! { <span class="unseen">{ t!("acceptor") }</span> },
+            heads,
+        ),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
         legend: keys.chain(table.source.iter().map(source)).collect(),
@@ -124,7 +129,7 @@ pub(super) fn ballots(
         }
     });
     html! {
-        <table class={classes!("ballots", has_long_names.then_some("long-names"))} aria-label="Ballots" {onclick} onkeydown={Callback::from(move_focus)}
+        <table class={classes!("ballots", has_long_names.then_some("long-names"))} aria-label={t!("Ballots")} {onclick} onkeydown={Callback::from(move_focus)}
             onpointerover={onpoint.reform(|it: PointerEvent| event_of(&it))} onpointerout={onpoint.reform(|_| None)}
             onfocusin={onpoint.reform(|it: FocusEvent| event_of(&it))} onfocusout={onpoint.reform(|_| None)}>{ grid.draw() }</table>
     }
@@ -165,15 +170,18 @@ fn AcceptorRow(props: &AcceptorRowProps) -> Html {
 
 /// Draws a ballot's heading with its value. If the proposer had to adopt that value, its own value comes first.
 fn head(look: &Look, column: &Column) -> Html {
+    let value = html! { <var dir="auto" translate="no" title={column.value.clone()}>{ column.value.clone() }</var> };
+    let values = match &column.displaced {
+        Some(own) => {
+            let old = html! { <var class="old" dir="auto" translate="no">{ own }</var> };
+            wrap_words("unseen", th!("gave up {old} for {value}"))
+        }
+        None => value,
+    };
     html! {
         <th scope="col" class={tone(column)}>
             <b>{ look.phrase(&column.title) }</b>
-            <div>
-                if let Some(own) = &column.displaced {
-                    <span class="unseen">{ " gave up " }</span><bdi class="old" translate="no">{ own }</bdi><span class="unseen">{ " for" }</span>
-                }
-                { " " }<bdi translate="no" title={column.value.clone()}>{ column.value.clone() }</bdi>
-            </div>
+            <div>{ " " }{ values }</div>
         </th>
     }
 }
@@ -199,13 +207,13 @@ fn mark_class(mark: Mark) -> &'static str {
 fn describe(acceptor: &str, cell: &Cell, ballot: &str, source: Option<&str>) -> String {
     let value = &cell.text;
     let mut says = match cell.mark {
-        Mark::Cross => format!("{acceptor} refused {ballot}"),
-        Mark::Ring => format!("{acceptor} promised {ballot}"),
-        Mark::Filled => format!("{acceptor} voted for {value} in {ballot}"),
-        _ => format!("{acceptor} voted for {value} in {ballot}, an earlier vote"),
+        Mark::Cross => t!("{acceptor} refused {ballot}"),
+        Mark::Ring => t!("{acceptor} promised {ballot}"),
+        Mark::Filled => t!("{acceptor} voted for {value} in {ballot}"),
+        _ => t!("{acceptor} voted for {value} in {ballot}, an earlier vote"),
     };
     if let Some(fate) = source.filter(|_| cell.is_source) {
-        says += &format!(", {fate}");
+        says = t!("{vote}, {fate}", vote = says);
     }
     says
 }

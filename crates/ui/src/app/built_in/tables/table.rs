@@ -9,9 +9,10 @@ use crate::app::log_table::grid::{self, Entry, Grid};
 use crate::app::log_table::log_stage::LogReader;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
+use crate::app::rich_text::with_label;
 use crate::app::state::log_room::{MARGIN, Room, SLOT};
 use crate::app::state::{Page, StageItem};
-use crate::base::{Phrase, shorten_name};
+use crate::base::{Phrase, shorten_name, t};
 use crate::history::Run;
 use crate::protocol::Any;
 use crate::scenario::About;
@@ -81,19 +82,19 @@ impl LogReader for Ledger {
         let heads = html! {
             <>
                 { for table.slots.iter().map(|column| head(column, cluster)) }
-                if has_stores { <th scope="col">{ "state" }</th> }
+                if has_stores { <th scope="col">{ t!("state") }</th> }
             </>
         };
         let grid = Grid {
             columns: html! { <>{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</> },
-            head: ("slot".into(), heads),
+            head: (t!("slot").into(), heads),
             subhead: configurations(&table, cluster, &look),
             rows: table.rows.iter().map(row).collect(),
             foot: None,
             legend: legend(),
         };
         html! {
-            <table class={classes!(room.is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
+            <table class={classes!(room.is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label={t!("Replicated log")}
                 onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
         }
     }
@@ -137,7 +138,7 @@ fn highlight_slot(painter: &Rc<Painter>, is_over: bool) -> Callback<PointerEvent
 
 /// Draws the legend of an entry's states.
 fn legend() -> Html {
-    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
+    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ label(state) }</span> };
     [State::Voted, State::Chosen, State::Executed]
         .map(sign)
         .into_iter()
@@ -153,7 +154,7 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
     let first_slot =
         |column: &Column| (column.slot <= all.horizon()).then(|| all.at(column.slot).from);
     let span = |columns: &[Column]| {
-        let members = first_slot(&columns[0]).map_or("not known yet".into(), |from| {
+        let members = first_slot(&columns[0]).map_or(t!("not known yet").into(), |from| {
             let members = all.at(from).quorums.acceptors().iter();
             members
                 .map(|id| look.names.process(id))
@@ -167,7 +168,7 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
         .slots
         .chunk_by(|one, other| first_slot(one) == first_slot(other));
     Some(
-        html! { <tr class="configurations"><th scope="row">{ "voters" }</th>{ for spans.map(span) }</tr> },
+        html! { <tr class="configurations"><th scope="row">{ t!("voters") }</th>{ for spans.map(span) }</tr> },
     )
 }
 
@@ -175,14 +176,14 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
 fn head(column: &Column, cluster: &Cluster) -> Html {
     let chosen = column.chosen.map(|value| cluster.text(value).to_string());
     let (class, says) = match (&chosen, column.is_gap) {
-        _ if cluster.has_conflict_in(column.slot) => ("gap", ": conflict".into()),
-        (Some(command), _) => ("chosen", format!(": {command} is chosen")),
-        (None, true) => ("gap", ": gap".into()),
-        (None, false) => ("open", ": nothing is chosen yet".into()),
+        _ if cluster.has_conflict_in(column.slot) => ("gap", t!("conflict").into()),
+        (Some(command), _) => ("chosen", t!("{value} is chosen", value = command)),
+        (None, true) => ("gap", t!("gap").into()),
+        (None, false) => ("open", t!("nothing is chosen yet").into()),
     };
     html! {
         <th scope="col" {class} data-slot={column.slot.to_string()} data-chosen={chosen}>
-            { column.slot }<span class={(class != "gap").then_some("unseen")}>{ says }</span>
+            { column.slot }<span class={(class != "gap").then_some("unseen")}>{ with_label("", &says) }</span>
         </th>
     }
 }
@@ -232,7 +233,7 @@ fn cell(
         (
             row.executed
                 .filter(lags)
-                .map_or(String::new(), |slot| format!("← at slot\u{a0}{slot}")),
+                .map_or(String::new(), |slot| t!("← at slot\u{a0}{slot}")),
             String::new(),
         )
     };
@@ -247,7 +248,29 @@ fn cell(
         None => (command.clone(), ""),
     };
     let (slot, state, number) = (column.slot, cell.state, number.to_owned());
-    let title = vote.map(|_| format!("{command}, {} in {ballot}", state.name()));
-    let ballot = if is_learned { "learned".into() } else { ballot };
-    html! { <Entry {slot} {class} sign={(state.sign(), state.name())} {title} {words} {number} {ballot} /> }
+    let title = vote.map(|_| title(state, &command, &ballot));
+    let ballot = if is_learned {
+        t!("learned").into()
+    } else {
+        ballot
+    };
+    html! { <Entry {slot} {class} sign={(state.sign(), label(state))} {title} {words} {number} {ballot} /> }
+}
+
+fn label(state: State) -> &'static str {
+    match state {
+        State::Empty => t!("empty"),
+        State::Voted => t!("voted"),
+        State::Chosen => t!("chosen"),
+        State::Executed => t!("executed"),
+    }
+}
+
+/// Returns the tooltip of a cell that holds a command.
+fn title(state: State, command: &str, ballot: &str) -> String {
+    match state {
+        State::Empty | State::Voted => t!("{command}, voted in {ballot}"),
+        State::Chosen => t!("{command}, chosen in {ballot}"),
+        State::Executed => t!("{command}, executed in {ballot}"),
+    }
 }
