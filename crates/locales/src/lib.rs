@@ -1,1 +1,66 @@
-//! Placeholder.
+//! The translations of Paxos Playground, as gettext catalogs in `po/`, and the code that updates and compiles them.
+//!
+//! The `paxos-playground` crate is the only intended user.
+
+mod compile;
+#[cfg(feature = "extract")]
+pub mod extract;
+mod key;
+#[cfg(feature = "extract")]
+pub mod merge;
+mod plural;
+
+pub use compile::compile;
+
+/// The names of a language's catalogs. The second has the built-in scenarios that are not lessons, and loads with them.
+pub const DOMAINS: [&str; 2] = ["playground", "scenarios"];
+
+/// Each language's tag, and the text of its catalogs in the order of [`DOMAINS`].
+pub const LANGUAGES: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
+
+/// Returns the compiled catalogs for a language tag such as `zh` or `zh-CN`. They are empty for English.
+///
+/// # Errors
+/// Fails if there is no such language, or if a catalog is invalid.
+pub fn catalogs(wanted: &str) -> Result<String, String> {
+    let normal = wanted.replace('_', "-");
+    for prefix in std::iter::successors(Some(&*normal), |tag| Some(tag.rsplit_once('-')?.0)) {
+        if prefix.eq_ignore_ascii_case("en") {
+            return Ok(String::new());
+        }
+        if let Some((tag, texts)) = LANGUAGES
+            .iter()
+            .find(|it| it.0.eq_ignore_ascii_case(prefix))
+        {
+            return texts.iter().map(|po| compile(tag, po)).collect();
+        }
+    }
+    let tags = Vec::from_iter(["en"].into_iter().chain(LANGUAGES.iter().map(|it| it.0)));
+    Err(format!(
+        "there is no translation for {wanted:?}; the languages are {}",
+        tags.join(", ")
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_catalog_compiles() {
+        for (tag, _) in LANGUAGES {
+            assert_eq!(catalogs(tag).err(), None);
+        }
+    }
+
+    #[test]
+    fn a_tag_falls_back_to_its_language() {
+        assert_eq!(catalogs("ZH_cn"), catalogs("zh"));
+        assert_eq!(catalogs("en-GB"), Ok(String::new()));
+        assert!(
+            catalogs("tlh")
+                .unwrap_err()
+                .contains("the languages are en, ")
+        );
+    }
+}

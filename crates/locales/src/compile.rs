@@ -1,0 +1,147 @@
+//! Checks a `.po` file, and compiles it to the format that `paxos_sim::base::i18n` reads.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use polib::catalog::Catalog;
+use polib::message::MessageView;
+
+use crate::{key::key, plural};
+
+/// Parses a `.po` file, which may start with a byte order mark.
+pub fn parse(po: &str) -> Result<Catalog, String> {
+    let text = po.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    polib::po_file::parse_from_reader(text.as_bytes()).map_err(|error| error.to_string())
+}
+
+/// Compiles a catalog. Missing and fuzzy translations are left out, so that those messages stay in English.
+///
+/// # Errors
+/// Lists the translations whose placeholders or plural forms are wrong.
+pub fn compile(tag: &str, po: &str) -> Result<String, String> {
+    let catalog = parse(po)?;
+    let rules = &catalog.metadata.plural_rules;
+    let digit = |count| {
+        let form = plural::form(&rules.expr, count).filter(|&it| it < rules.nplurals as u64)?;
+        char::from_digit(form as u32, 10)
+    };
+    let plural_forms = Option::<String>::from_iter((0..200).map(digit));
+    let plural_forms = plural_forms.ok_or("the header Plural-Forms is invalid")?;
+    let (mut keys, mut lines, mut errors) = (String::new(), String::new(), Vec::new());
+    let mut known = BTreeMap::new();
+    for message in catalog.messages() {
+        let (key, id) = (key(&source(message)), message.msgid());
+        if let Some(other) = known.insert(key, id) {
+            errors.push(format!(
+                "{id:?} has the same key as {other:?}; reword one, or give it a context"
+            ));
+        }
+        let forms = translations(message);
+        if message.is_fuzzy() || forms.iter().any(|it| it.trim().is_empty()) {
+            continue;
+        }
+        if message.is_plural() && forms.len() != rules.nplurals {
+            errors.push(format!(
+                "the translation of {id:?} needs {} plural forms",
+                rules.nplurals
+            ));
+        }
+        errors.extend(forms.iter().filter_map(|form| check(message, form).err()));
+        keys += &format!("{key:07x}");
+        lines +=
+            &Vec::from_iter(forms.iter().map(|it| it.replace(char::is_control, " "))).join("\t");
+        lines.push('\n');
+    }
+    match errors.is_empty() {
+        true => Ok(format!("{tag}\n{plural_forms}\n{keys}\n{lines}")),
+        false => Err(errors.join("\n")),
+    }
+}
+
+/// Returns a message's translation, or its plural forms.
+pub fn translations(message: &dyn MessageView) -> Vec<String> {
+    let singular = |_| Vec::from_iter(message.msgstr().map(String::from));
+    message.msgstr_plural().map_or_else(singular, Vec::clone)
+}
+
+/// Returns the text that the macro `t!` makes of a message.
+pub fn source(message: &dyn MessageView) -> String {
+    let context = message.msgctxt().map(|it| format!("{it}\u{4}"));
+    let plural = message.msgid_plural().map(|it| format!("\0{it}"));
+    context.unwrap_or_default() + message.msgid() + &plural.unwrap_or_default()
+}
+
+fn placeholders(text: &str) -> BTreeSet<&str> {
+    text.split('{')
+        .skip(1)
+        .map(|rest| rest.split('}').next().unwrap_or(rest))
+        .collect()
+}
+
+/// Checks that a translation has its message's placeholders. A plural form may spell out the count.
+fn check(message: &dyn MessageView, translation: &str) -> Result<(), String> {
+    let id = message.msgid_plural().unwrap_or(message.msgid());
+    let (wanted, found) = (
+        &placeholders(id) | &placeholders(message.msgid()),
+        placeholders(translation),
+    );
+    if let Some(name) = found.difference(&wanted).next() {
+        return Err(format!(
+            "the translation of {id:?} has the unknown placeholder {{{name}}}"
+        ));
+    }
+    if translation.matches('{').count() != translation.matches('}').count() {
+        return Err(format!("the translation of {id:?} has an unmatched brace"));
+    }
+    match wanted
+        .difference(&found)
+        .find(|&&name| message.is_singular() || name != "count")
+    {
+        Some(name) => Err(format!(
+            "the translation of {id:?} lacks the placeholder {{{name}}}"
+        )),
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::compile;
+
+    fn compiled(entries: &str) -> Result<String, String> {
+        compile(
+            "de",
+            &format!(
+                "\u{feff}msgid \"\"\r\nmsgstr \"Plural-Forms: nplurals=2; plural=n != 1;\\n\"\r\n\r\n{entries}"
+            ),
+        )
+    }
+
+    #[test]
+    fn missing_and_fuzzy_translations_are_left_out() {
+        let text = compiled(
+            "msgid \"a\"\nmsgstr \"\"\n\n#, fuzzy\nmsgid \"b\"\nmsgstr \"{x}\"\n\nmsgid \"c\"\nmsgstr \"<b>\\nd\"\n",
+        );
+        assert_eq!(Vec::from_iter(text.unwrap().lines().skip(3)), ["<b> d"]);
+    }
+
+    #[test]
+    fn a_wrong_placeholder_is_an_error() {
+        for (translation, error) in [
+            ("{wer}", "unknown placeholder {wer}"),
+            ("er", "lacks the placeholder {me}"),
+            ("{me", "unmatched brace"),
+        ] {
+            let result = compiled(&format!(
+                "msgid \"{{me}} crashes\"\nmsgstr \"{translation}\"\n"
+            ));
+            assert!(result.unwrap_err().contains(error), "{translation}");
+        }
+        let votes = "msgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"eine Stimme\"\n";
+        assert!(
+            compiled(votes)
+                .unwrap_err()
+                .contains("needs 2 plural forms")
+        );
+        assert!(compiled(&format!("{votes}msgstr[1] \"{{count}} Stimmen\"\n")).is_ok());
+    }
+}

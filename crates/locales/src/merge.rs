@@ -1,0 +1,129 @@
+//! Brings a language's catalog up to date with its template.
+
+use polib::catalog::Catalog;
+use polib::message::{Message, MessageMutView as _, MessageView};
+
+pub use crate::compile::parse;
+use crate::compile::translations;
+use crate::extract::entry;
+
+/// How similar a reworded message must be to inherit a translation, from 0 to 1.
+const SIMILAR: f64 = 0.6;
+
+fn find<'a>(catalog: &'a Catalog, message: &dyn MessageView) -> Option<&'a dyn MessageView> {
+    catalog.find_message(
+        message.msgctxt(),
+        message.msgid(),
+        message.msgid_plural().ok(),
+    )
+}
+
+/// Returns the template's messages with the translations in `old`. A reworded message keeps its translation, but as a
+/// fuzzy one, which is not shown until a translator has checked it.
+pub fn merge(template: &Catalog, old: &Catalog) -> Catalog {
+    let stale = Vec::from_iter(
+        old.messages()
+            .filter(|it| it.is_translated() && find(template, *it).is_none()),
+    );
+    let mut merged = Catalog::new(old.metadata.clone());
+    merged.preheader.clone_from(&old.preheader);
+    for wanted in template.messages() {
+        let same = find(old, wanted);
+        let similar = || {
+            let candidates = stale
+                .iter()
+                .filter(|it| it.is_plural() == wanted.is_plural());
+            let scored = candidates.map(|it| {
+                (
+                    strsim::normalized_levenshtein(it.msgid(), wanted.msgid()),
+                    *it,
+                )
+            });
+            let best = scored.max_by(|one, other| one.0.total_cmp(&other.0));
+            best.filter(|it| it.0 >= SIMILAR).map(|it| it.1)
+        };
+        let known = same.or_else(similar);
+        let mut forms = known.map(translations).unwrap_or_default();
+        forms.resize(
+            if wanted.is_plural() {
+                old.metadata.plural_rules.nplurals
+            } else {
+                1
+            },
+            String::new(),
+        );
+        let mut message = translated(wanted, forms);
+        if let Some(known) = known {
+            *message.translator_comments_mut() = known.translator_comments().into();
+            *message.flags_mut() = known.flags().clone();
+            if same.is_none() {
+                message.flags_mut().add_flag("fuzzy");
+            }
+        }
+        merged.append_or_update(message);
+    }
+    merged
+}
+
+/// Returns a pseudo-translation, which brackets every message and makes it a third longer. It shows text that cannot be
+/// translated, and layouts that have no room.
+pub fn pseudo(template: &Catalog) -> Catalog {
+    let lengthened = |text: &str| {
+        let words = text
+            .split('{')
+            .map(|part| part.rsplit('}').next().unwrap_or(part));
+        let letters = words
+            .flat_map(str::chars)
+            .filter(char::is_ascii_alphabetic)
+            .count();
+        format!(
+            "⟦{text}{}⟧",
+            " ···".repeat(letters / 12) + &"·".repeat(letters % 12 / 3)
+        )
+    };
+    let mut catalog = Catalog::new(template.metadata.clone());
+    for message in template.messages() {
+        let texts = [Some(message.msgid()), message.msgid_plural().ok()];
+        catalog.append_or_update(translated(
+            message,
+            texts.into_iter().flatten().map(lengthened).collect(),
+        ));
+    }
+    catalog
+}
+
+fn translated(message: &dyn MessageView, forms: Vec<String>) -> Message {
+    let mut copy = entry(message.msgctxt(), message.msgid(), message.msgid_plural().ok(), forms);
+    *copy.source_mut() = message.source().into();
+    copy
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reworded_message_keeps_its_translation_as_fuzzy() {
+        let catalog = |entries: &[[&str; 2]]| {
+            let entries = entries
+                .iter()
+                .map(|[id, text]| format!("msgid {id:?}\nmsgstr {text:?}\n\n"));
+            parse(&format!(
+                "msgid \"\"\nmsgstr \"\"\n\n{}",
+                String::from_iter(entries)
+            ))
+            .unwrap()
+        };
+        let old = catalog(&[["Play", "Los"], ["A is down", "A ist aus"], ["Gone", "Weg"]]);
+        let merged = merge(
+            &catalog(&[["A is down.", ""], ["Play", ""], ["Share", ""]]),
+            &old,
+        );
+        let entries = Vec::from_iter(
+            merged
+                .messages()
+                .map(|it| (it.msgstr().unwrap(), it.is_fuzzy())),
+        );
+        assert_eq!(entries, [("A ist aus", true), ("Los", false), ("", false)]);
+    }
+}
