@@ -1,6 +1,7 @@
 //! Finds the first event at which two runs diverge.
 
 use crate::base::ProcessId;
+use crate::base::i18n::{full_stop, sentences};
 use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::simulation::{Event, Fact, Millis, Names};
@@ -51,7 +52,7 @@ impl Parting {
                     .get(event + 1)
                     .filter(|it| matches!(it.fact, Fact::Sent(_)));
                 if let Some((says, sent)) = says[side].as_mut().zip(sent) {
-                    *says += &format!(". {}", describers[side].describe(sent));
+                    *says = sentences([full_stop(says), describers[side].describe(sent)]);
                 }
             }
         }

@@ -25,6 +25,7 @@ mod divergence;
 mod outcome;
 mod rule;
 
+use crate::base::t;
 use crate::history::Run;
 use crate::protocol::{Any, AnyMutation, Mutation, Protocol};
 use crate::scenario::limits;
@@ -171,8 +172,8 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(intact, "With the rule".into(), with.into(), max_work),
-                Side::within(broken, "Without it".into(), without.into(), max_work),
+                Side::within(intact, t!("With the rule").into(), with.into(), max_work),
+                Side::within(broken, t!("Without it").into(), without.into(), max_work),
             ])
         })
     }

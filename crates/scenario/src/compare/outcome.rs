@@ -1,5 +1,7 @@
 //! Summarizes the outcome of a run in a sentence, after any number of its events.
 
+use crate::base::i18n::{add_sentence, sentences, translate};
+use crate::base::t;
 use crate::history::Run;
 use crate::protocol::{Invariant, Protocol};
 use crate::simulation::{Fact, Names};
@@ -78,34 +80,44 @@ impl Outcome {
             }
         }
         let mut says = match (&*values, chosen.len()) {
-            ([], _) if slots == 1 => "One slot is chosen.".into(),
-            ([], _) if slots > 0 => {
-                format!("{slots} slots are chosen, each with one command.")
-            }
-            ([], _) if events >= self.events => "No value is chosen.".into(),
-            ([], _) => "Nothing is chosen yet.".into(),
-            ([value], 1) => format!("{value} is chosen."),
-            ([value], 2) => format!("One value: {value}, chosen twice."),
-            ([value], times) => format!("One value: {value}, chosen {times} times."),
-            ([one, other], _) => format!("Two values chosen: {one} and {other}."),
-            (all, _) => format!("{} values chosen: {}.", all.len(), all.join(", ")),
+            ([], _) if slots == 1 => t!("One slot is chosen.").into(),
+            ([], _) if slots > 0 => t!(
+                "{count} slot is chosen, with one command."
+                    | "{count} slots are chosen, each with one command.",
+                count = slots
+            ),
+            ([], _) if events >= self.events => t!("No value is chosen.").into(),
+            ([], _) => t!("Nothing is chosen yet.").into(),
+            ([value], 1) => t!("{value} is chosen."),
+            ([value], 2) => t!("One value: {value}, chosen twice."),
+            ([value], count) => t!("One value: {value}, chosen {count} time."
+                | "One value: {value}, chosen {count} times."),
+            ([one, other], _) => t!("Two values chosen: {one} and {other}."),
+            (all, _) => t!(
+                "{count} value chosen: {values}." | "{count} values chosen: {values}.",
+                count = all.len(),
+                values = all.join(", ")
+            ),
         };
         // Slots count from 1, so there is a gap if the highest chosen slot exceeds the number of chosen slots.
         let is_chosen = |slot| so_far().any(|(.., its)| *its == Some(slot));
         let last = so_far().filter_map(|(.., slot)| *slot).max();
         if let Some(slot) = slot {
-            says = format!("Slot {slot}: {says}");
+            says = t!("Slot {slot}: {outcome}", outcome = says);
         } else if let Some(last) = last.filter(|last| *last as usize > slots)
             && let Some(gap) = (1..last).rfind(|slot| !is_chosen(*slot))
         {
-            says += &format!(" Slot {gap} is a gap.");
+            add_sentence(&mut says, &t!("Slot {slot} is a gap.", slot = gap));
         }
         // If two values are chosen, the sentence already shows the violation. Otherwise name the violated invariant.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
-            let violated = format!("Invariant violated: {}.", invariant.name());
+            let violated = t!(
+                "Invariant violated: {invariant}.",
+                invariant = translate(invariant.name())
+            );
             says = match slots {
-                0 => format!("{says} {violated}"),
-                _ => format!("{violated} {}", invariant.violation()),
+                0 => sentences([says, violated]),
+                _ => sentences([violated, invariant.violation().into()]),
             };
         }
         Standing {

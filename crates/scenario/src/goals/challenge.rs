@@ -2,7 +2,7 @@
 //!
 //! A challenge is a task for the user. The public API calls it a [`Goal`], and its status a [`Standing`].
 
-use crate::base::{Amnesia, ProcessId};
+use crate::base::{Amnesia, ProcessId, t};
 use crate::scenario::{FIRST, LIVE, Place, Scenario, built_in};
 use crate::simulation::{Cluster, Command, Event, Millis, Network, Roles, Setup};
 
@@ -89,6 +89,7 @@ impl Goal {
         let mut scenario = base.expect("it is in the library");
         // With the original id, the page would mistake this for the first lesson and show that lesson's conclusion.
         scenario.id = format!("goal-{}", self.id);
+        // These stay in English, because links store them.
         scenario.title = format!("Challenge: {}", self.title);
         scenario.summary = self.task.into();
         // Remove the lesson's captions (`notes`) and expected outcome, which describe a run in which the user does not
@@ -209,13 +210,13 @@ impl StartedGoal {
         let joined = late.any(|id| attempt.cluster.process(id).is_some());
         // An extra acceptor or a smaller quorum would make it a different challenge, and perhaps an easier one.
         if joined || !self.has_same_cluster(attempt.setup) {
-            return Standing::Void("The cluster has changed. Restart the challenge.");
+            return Standing::Void(t!("The cluster has changed. Restart the challenge."));
         }
         let broken = !attempt.setup.rules().is_empty();
         if !self.goal.allows_broken_rules
             && (broken || attempt.commands.iter().filter(forgets).count() > 0)
         {
-            return Standing::Void("This challenge allows no broken rules and no amnesia.");
+            return Standing::Void(t!("This challenge allows no broken rules and no amnesia."));
         }
         match (self.goal.check)(attempt) {
             Ok(how) => Standing::Reached(how),

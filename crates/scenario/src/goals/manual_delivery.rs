@@ -4,6 +4,8 @@
 //! The released API calls a challenge a [`Goal`], and manual delivery `by_hand`. In each challenge, P proposes X and Q
 //! proposes Y to the acceptors A, B and C.
 
+use crate::base::{mark, t};
+
 use super::challenge::{Goal, StartingCluster};
 
 /// The challenges in manual delivery, in teaching order.
@@ -12,30 +14,42 @@ pub(super) const MANUAL_DELIVERY: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
 /// An acceptor votes for one value, and the other value is chosen.
 const OUTVOTED: Goal = Goal {
     id: "outvoted",
-    explanation: "One vote is not a choice. Q’s quorum did not include B, so it saw no vote for X, and its promises ensure that X can no longer be chosen in P’s ballot.",
-    title: "B votes for X, but Y wins",
-    task: "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive.",
-    hint: "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two.",
+    explanation: mark!(
+        "One vote is not a choice. Q’s quorum did not include B, so it saw no vote for X, and its promises ensure that X can no longer be chosen in P’s ballot."
+    ),
+    title: mark!("B votes for X, but Y wins"),
+    task: mark!(
+        "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive."
+    ),
+    hint: mark!(
+        "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two."
+    ),
     cluster: StartingCluster::TwoProposers,
     allows_broken_rules: false,
     impossible: false,
     by_hand: true,
     check: |attempt| match (attempt.vote_of("B"), attempt.chosen()) {
-        (Some("X"), Some("Y")) => Ok("B voted for X, and Y is chosen.".into()),
-        (_, Some("X")) => Err("X is chosen, and that is final. Undo or retry.".into()),
-        (Some("X"), None) => Err("B has voted for X. Now get Y chosen.".into()),
-        (None, _) => Err("B has not voted yet.".into()),
-        (Some(vote), _) => Err(format!("B’s latest vote is for {vote}, not X.")),
+        (Some("X"), Some("Y")) => Ok(t!("B voted for X, and Y is chosen.").into()),
+        (_, Some("X")) => Err(t!("X is chosen, and that is final. Undo or retry.").into()),
+        (Some("X"), None) => Err(t!("B has voted for X. Now get Y chosen.").into()),
+        (None, _) => Err(t!("B has not voted yet.").into()),
+        (Some(value), _) => Err(t!("B’s latest vote is for {value}, not X.")),
     },
 };
 
 /// Two acceptors vote for different values, and nothing is chosen.
 const DIVIDED: Goal = Goal {
     id: "divided",
-    explanation: "Acceptors may hold votes for different values, as long as the votes are from different ballots. The next proposer adopts the highest one that it hears of.",
-    title: "Two votes, two values",
-    task: "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
-    hint: "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?",
+    explanation: mark!(
+        "Acceptors may hold votes for different values, as long as the votes are from different ballots. The next proposer adopts the highest one that it hears of."
+    ),
+    title: mark!("Two votes, two values"),
+    task: mark!(
+        "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen."
+    ),
+    hint: mark!(
+        "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?"
+    ),
     cluster: StartingCluster::TwoProposers,
     allows_broken_rules: false,
     impossible: false,
@@ -44,12 +58,12 @@ const DIVIDED: Goal = Goal {
         let votes = ["A", "B", "C"].map(|name| attempt.vote_of(name));
         match (votes, attempt.chosen()) {
             ([Some("X"), Some("Y"), None], None) => {
-                Ok("A voted for X and B for Y, and both can still win.".into())
+                Ok(t!("A voted for X and B for Y, and both can still win.").into())
             }
-            (_, Some(value)) => Err(format!("{value} is chosen. Undo or retry.")),
+            (_, Some(value)) => Err(t!("{value} is chosen. Undo or retry.")),
             (votes, None) => {
                 let [a, b, c] = votes.map(|vote| vote.unwrap_or("–"));
-                Err(format!("Latest votes: A {a}, B {b}, C {c}."))
+                Err(t!("Latest votes: A {a}, B {b}, C {c}."))
             }
         }
     },
@@ -58,10 +72,14 @@ const DIVIDED: Goal = Goal {
 /// A proposer adopts another proposer's value instead of its own, and gets it chosen.
 const COMPLETED: Goal = Goal {
     id: "completed",
-    explanation: "Q cannot tell whether A’s vote was part of a quorum. X might be chosen, so Q must propose it.",
-    title: "Q finishes what P began",
-    task: "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y.",
-    hint: "Q must see A’s vote before it sends its Accepts.",
+    explanation: mark!(
+        "Q cannot tell whether A’s vote was part of a quorum. X might be chosen, so Q must propose it."
+    ),
+    title: mark!("Q finishes what P began"),
+    task: mark!(
+        "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y."
+    ),
+    hint: mark!("Q must see A’s vote before it sends its Accepts."),
     cluster: StartingCluster::TwoProposers,
     allows_broken_rules: false,
     impossible: false,
@@ -70,12 +88,11 @@ const COMPLETED: Goal = Goal {
         let chosen = attempt.cluster.chosen();
         let by = chosen.map(|vote| &*attempt.setup.spec(vote.ballot.proposer).name);
         match (attempt.chosen(), by) {
-            (Some("X"), Some("Q")) => Ok("X is chosen in Q’s ballot.".into()),
-            (Some(value), by) => Err(format!(
-                "{value} is chosen in {}’s ballot. Undo or retry.",
-                by.unwrap_or("nobody")
-            )),
-            (None, _) => Err("Nothing is chosen yet.".into()),
+            (Some("X"), Some("Q")) => Ok(t!("X is chosen in Q’s ballot.").into()),
+            (Some(value), Some(name)) => {
+                Err(t!("{value} is chosen in {name}’s ballot. Undo or retry."))
+            }
+            _ => Err(t!("Nothing is chosen yet.").into()),
         }
     },
 };

@@ -1,5 +1,6 @@
 //! Writes a run as a [text script](crate::scenario::text).
 
+use crate::base::t;
 use crate::scenario::text::{Compiled, Transcript};
 use crate::scenario::{Authoring, EventNote, Narration, limits};
 use crate::simulation::{Command, Fact};
@@ -14,12 +15,13 @@ impl Run {
     #[doc(hidden)]
     pub fn as_text(&self) -> Result<String, String> {
         if self.recorded().len() as u64 > limits::STORY_EVENTS {
-            return Err("a run of this length".into());
+            return Err(t!("text cannot express" @ "a run of this length").into());
         }
         let source = self.authoring().source;
+        let title = self.authored_title().unwrap_or(&self.scenario().title);
         let mut transcript = Transcript {
-            title: self.title(),
-            is_titled_by_author: self.title() != self.scenario().title,
+            title,
+            is_titled_by_author: title != self.scenario().title,
             setup: &self.scenario().setup,
             events: Vec::new(),
             proposals: Vec::new(),

@@ -6,6 +6,7 @@
 
 use std::fmt;
 
+use crate::base::t;
 use crate::simulation::{Command, shorten};
 
 use super::position::Position;
@@ -71,12 +72,13 @@ pub enum BranchError {
 
 impl fmt::Display for BranchError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            BranchError::Unknown(id) => write!(f, "there is no branch {}", id.0),
-            BranchError::Only(id) => {
-                write!(f, "branch {} is the only one and cannot be removed", id.0)
-            }
-        }
+        f.write_str(&match self {
+            BranchError::Unknown(id) => t!("there is no branch {number}", number = id.0),
+            BranchError::Only(id) => t!(
+                "branch {number} is the only one and cannot be removed",
+                number = id.0
+            ),
+        })
     }
 }
 

@@ -29,7 +29,9 @@
 //! A link contains everything that affects the course of the run, even where it matches a built-in scenario. It
 //! therefore replays the same way after the library has changed. Only presentation (title, summary, notes,
 //! expectations, end time and the places of unmoved processes) may be omitted, and is then taken from the current
-//! built-in scenario with the same id. Tests open the links of earlier releases to enforce this.
+//! built-in scenario with the same id. Tests open the links of earlier releases to enforce this. The generated captions
+//! of a text script are stored, but are generated again when the link is opened, so that they are in the reader's
+//! language.
 //!
 //! # Links are untrusted
 //!
@@ -53,10 +55,13 @@ mod read;
 mod wire;
 mod write;
 
+use std::sync::Arc;
+
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 use crate::protocol::Protocol;
+use crate::scenario::text::recaption;
 use crate::scenario::{Authoring, Scenario, ScenarioError, has_library, is_unloaded};
 use crate::simulation::Command;
 
@@ -126,7 +131,11 @@ impl Run {
         link: &str,
         limits: &mut LinkLimits,
     ) -> Result<Self, ScenarioError> {
-        let Unplayed { inputs, authoring } = Unplayed::read(link, limits)?;
+        let Unplayed {
+            mut inputs,
+            mut authoring,
+        } = Unplayed::read(link, limits)?;
+        recaption(Arc::make_mut(&mut inputs.scenario), &mut authoring);
         let run = Run::rebuild(inputs, &mut limits.budget);
         narrated(run, authoring)
     }

@@ -5,7 +5,8 @@
 //! one of the scenario's captions. A *gap* is a slot for which no promise reports a vote, although a later slot has
 //! one.
 
-use crate::base::{Ballot, ProcessId, Value};
+use crate::base::i18n::full_stop;
+use crate::base::{Ballot, ProcessId, Value, t};
 use crate::protocol::AnyStep;
 use crate::protocol::multi::{AcceptorStep, LeaderStep, NOOP, Source, Step};
 use crate::scenario::{About, Beat, Limit, Meter, Scenario, limits};
@@ -82,7 +83,7 @@ impl StepQuestions<'_> {
             return None;
         };
         // Explain the answer with the event's own description, which is true whichever rules are broken.
-        let why = || format!("{}.", self.names.fact(fact));
+        let why = || full_stop(&self.names.fact(fact));
         let question = match *step {
             Step::Leader(LeaderStep::Asked {
                 slot,
@@ -115,7 +116,7 @@ impl StepQuestions<'_> {
     /// Asks what a new leader proposes in a slot. `why` explains the right answer.
     fn proposal(&self, leader: ProcessId, slot: u32, value: Value, why: String) -> Question {
         let name = self.names.name(leader);
-        let mut answers = vec![Answer::new("A no-op", value == NOOP, "")];
+        let mut answers = vec![Answer::new(t!("A no-op"), value == NOOP, "")];
         if value != NOOP {
             answers.push(Answer::new(
                 format!("“{}”", self.names.value_text(value)),
@@ -123,9 +124,13 @@ impl StepQuestions<'_> {
                 "",
             ));
         }
-        answers.push(Answer::new("A new command", false, ""));
+        answers.push(Answer::new(t!("A new command"), false, ""));
         if value == NOOP {
-            answers.push(Answer::new("Nothing", false, ""));
+            answers.push(Answer::new(
+                t!("what a proposer proposes" @ "Nothing"),
+                false,
+                "",
+            ));
         }
         answers
             .iter_mut()
@@ -133,7 +138,7 @@ impl StepQuestions<'_> {
             .for_each(|answer| answer.why = why.clone());
         (
             Subject::Value(leader),
-            format!("What will {name} propose in slot {slot}?"),
+            t!("What will {name} propose in slot {slot}?"),
             answers,
         )
     }
@@ -148,7 +153,7 @@ impl StepQuestions<'_> {
         why: String,
     ) -> Question {
         let (name, ballot) = (self.names.name(acceptor), self.names.ballot_text(ballot));
-        let prompt = format!("Will {name} vote in slot {slot} of ballot {ballot}?");
+        let prompt = t!("Will {name} vote in slot {slot} of ballot {ballot}?");
         (Subject::Vote(acceptor), prompt, yes_or_no(votes, why))
     }
 
@@ -159,16 +164,15 @@ impl StepQuestions<'_> {
             .iter()
             .find(|event| matches!(event.fact, Fact::Chosen { before: None, .. }));
         let why = match choice {
-            Some(event) => format!("{}.", self.names.fact(&event.fact)),
+            Some(event) => full_stop(&self.names.fact(&event.fact)),
             None if self.cluster.chosen_in(slot).is_none() => {
-                "Its ballot does not have a quorum of votes in that slot yet.".into()
+                t!("Its ballot does not have a quorum of votes in that slot yet.").into()
             }
             None => return None,
         };
         let (name, value) = (self.names.name(acceptor), self.names.value_text(value));
-        let prompt = format!(
-            "{name} is about to vote for “{value}” in slot {slot}. Is the slot chosen then?"
-        );
+        let prompt =
+            t!("{name} is about to vote for “{value}” in slot {slot}. Is the slot chosen then?");
         Some((
             Subject::Choice(acceptor),
             prompt,
@@ -180,5 +184,5 @@ impl StepQuestions<'_> {
 fn yes_or_no(yes: bool, why: String) -> Vec<Answer> {
     let answer =
         |(text, right): (&str, bool)| Answer::new(text, right, if right { &why } else { "" });
-    [("Yes", yes), ("No", !yes)].map(answer).into()
+    [(t!("Yes"), yes), (t!("No"), !yes)].map(answer).into()
 }

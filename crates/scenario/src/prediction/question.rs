@@ -1,6 +1,7 @@
 //! A quiz question, its possible answers, and the feedback that the user gets.
 
-use crate::base::ProcessId;
+use crate::base::i18n::sentences;
+use crate::base::{ProcessId, t};
 use crate::scenario::About;
 use crate::simulation::Millis;
 
@@ -78,7 +79,10 @@ impl Prediction {
     pub fn verdict(&self, picked: Option<usize>) -> Verdict {
         let picked = picked.and_then(|index| self.answers.get(index));
         let right = || self.answers.iter().filter(|answer| answer.right);
-        let texts: Vec<&str> = right().map(|answer| &*answer.text).collect();
+        let texts = right().map(|answer| answer.text.clone());
+        let answer = texts
+            .reduce(|list, last| t!("{list} or {last}"))
+            .unwrap_or_default();
         let first = right().next().map_or("", |answer| &answer.why);
         match picked {
             Some(picked) if picked.right => Verdict {
@@ -88,12 +92,12 @@ impl Prediction {
             },
             Some(picked) => Verdict {
                 right: Some(false),
-                answer: texts.join(" or "),
-                why: format!("{} {first}", picked.why).trim().to_owned(),
+                answer,
+                why: sentences([picked.why.clone(), first.to_owned()]),
             },
             None => Verdict {
                 right: None,
-                answer: texts.join(" or "),
+                answer,
                 why: first.to_owned(),
             },
         }

@@ -3,6 +3,7 @@
 //! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a *note*,
 //! one of the scenario's captions.
 
+use crate::base::i18n::full_stop;
 use crate::base::{Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Kind, Milestone};
 use crate::scenario::{About, Beat, Scenario};
@@ -168,7 +169,7 @@ impl<'s> QuestionFinder<'s> {
         };
         let summary = step.summary();
         let names = Names::new(&self.scenario.setup, cluster);
-        let why = || format!("{}.", names.fact(fact));
+        let why = || full_stop(&names.fact(fact));
         let about = vec![About::Process(process), About::Message(envelope.id)];
         let (decided, before) = (self.steps(), self.steps() - 1);
         let stored = self.stored.iter().find(|(id, _)| *id == process);
@@ -197,9 +198,7 @@ impl<'s> QuestionFinder<'s> {
             }
             (_, Some(ballot), Some(value)) if summary.milestone == Some(Milestone::Voted) => {
                 let chosen = events.iter().find_map(|event| match &event.fact {
-                    fact @ Fact::Chosen { before: None, .. } => {
-                        Some(format!("{}.", names.fact(fact)))
-                    }
+                    fact @ Fact::Chosen { before: None, .. } => Some(full_stop(&names.fact(fact))),
                     _ => None,
                 });
                 // Once a value is chosen, further votes are not worth a question.

@@ -1,6 +1,7 @@
 //! The wording of the quiz questions about single-decree Paxos and of their answers.
 
-use crate::base::{Ballot, Durable, ProcessId, Value, Vote};
+use crate::base::i18n::sentences;
+use crate::base::{Ballot, Durable, ProcessId, Value, Vote, t};
 use crate::simulation::{Cluster, Names};
 
 use super::question::Answer;
@@ -40,23 +41,24 @@ pub fn value(
     let right_why = match binding {
         // With a broken rule the usual reasoning does not apply, so explain with the event's own description.
         _ if broken => why,
-        Some(Reported { acceptor, vote }) => format!(
-            "{} voted for {} in {}, and {name} must adopt the highest reported vote.",
-            names.name(acceptor),
-            quoted(names, vote.value),
-            names.ballot_text(vote.ballot)
+        Some(Reported { acceptor, vote }) => t!(
+            "{acceptor} voted for {value} in {ballot}, and {name} must adopt the highest reported vote.",
+            acceptor = names.name(acceptor),
+            value = quoted(names, vote.value),
+            ballot = names.ballot_text(vote.ballot)
         ),
-        None => format!("No promise reports a vote, so {name} may propose its own value."),
+        None => t!("No promise reports a vote, so {name} may propose its own value."),
     };
     let wrong_why = |value: Value| {
-        let value_text = quoted(names, value);
+        let is_own = own == Some(value);
+        let value = quoted(names, value);
         match binding {
             _ if broken => String::new(),
-            None => format!("No promise reports a vote for {value_text} to {name}."),
-            Some(_) if own == Some(value) => {
-                format!("{name} wanted {value_text}, but a reported vote takes priority.")
+            None => t!("No promise reports a vote for {value} to {name}."),
+            Some(_) if is_own => {
+                t!("{name} wanted {value}, but a reported vote takes priority.")
             }
-            Some(_) => format!("The highest vote reported to {name} is not for {value_text}."),
+            Some(_) => t!("The highest vote reported to {name} is not for {value}."),
         }
     };
     // As wrong answers, prefer the proposer's own value, then values that have votes.
@@ -76,10 +78,14 @@ pub fn value(
         .collect();
     // With only two values to pick from, add a third answer.
     if answers.len() == 2 {
-        let why = format!("Enough acceptors have promised, so {name} continues.");
-        answers.push(Answer::new("Nothing", false, why));
+        let why = t!("Enough acceptors have promised, so {name} continues.");
+        answers.push(Answer::new(
+            t!("what a proposer proposes" @ "Nothing"),
+            false,
+            why,
+        ));
     }
-    (format!("What will {name} propose?"), answers)
+    (t!("What will {name} propose?"), answers)
 }
 
 /// Asks whose promise decides what a proposer proposes. `stored` is the acceptors' state when the question is asked,
@@ -92,31 +98,29 @@ pub fn memory(
     adopted: Vote,
 ) -> Wording {
     let proposer = names.name(proposer);
-    let prompt = format!(
+    let prompt = t!(
         "{proposer} asks for promises. Whose promise will decide what {proposer} proposes? Pick one."
     );
     let answers = stored.iter().map(|&(acceptor, stored)| {
         let name = names.name(acceptor);
-        let voted = |vote: Vote| {
-            let (value, ballot) = (quoted(names, vote.value), names.ballot_text(vote.ballot));
-            format!("{name} voted for {value} in {ballot}")
-        };
         let reported = counted.iter().find(|its| its.acceptor == acceptor);
         let reported = reported.map(|its| its.vote);
-        let why = match (reported, stored.vote()) {
-            (Some(vote), _) if vote == adopted => format!(
-                "{}, and no promise in {proposer}’s quorum reports a higher vote.",
-                voted(vote)
-            ),
-            (Some(vote), _) => format!(
-                "{}, but another promise reports a higher vote.",
-                voted(vote)
-            ),
-            (None, Some(vote)) => format!(
-                "{}, but {proposer} reaches its quorum without hearing of that vote from {name}.",
-                voted(vote)
-            ),
-            (None, None) => format!("{name} has not voted."),
+        let why = match reported.or(stored.vote()) {
+            Some(vote) => {
+                let (value, ballot) = (quoted(names, vote.value), names.ballot_text(vote.ballot));
+                match reported {
+                    Some(_) if vote == adopted => t!(
+                        "{name} voted for {value} in {ballot}, and no promise in {proposer}’s quorum reports a higher vote."
+                    ),
+                    Some(_) => t!(
+                        "{name} voted for {value} in {ballot}, but another promise reports a higher vote."
+                    ),
+                    None => t!(
+                        "{name} voted for {value} in {ballot}, but {proposer} reaches its quorum without hearing of that vote from {name}."
+                    ),
+                }
+            }
+            None => t!("{name} has not voted."),
         };
         Answer {
             acceptor: Some(acceptor),
@@ -137,12 +141,12 @@ pub fn promise(
 ) -> Wording {
     let (name, asked) = (names.name(acceptor), names.ballot_text(ballot));
     let promised = stored.promised().map(|its| names.ballot_text(its));
-    let prompt = format!(
-        "{name} has promised {}. {} asks it to promise {asked}. What does it do?",
-        promised.unwrap_or_default(),
-        names.name(ballot.proposer)
+    let prompt = t!(
+        "{name} has promised {promised}. {proposer} asks it to promise {asked}. What does it do?",
+        promised = promised.unwrap_or_default(),
+        proposer = names.name(ballot.proposer)
     );
-    let answers = ["It promises", "It refuses"];
+    let answers = [t!("It promises"), t!("It refuses")];
     (prompt, one_of(answers, promises, why))
 }
 
@@ -157,18 +161,28 @@ pub fn vote(
 ) -> Wording {
     let name = names.name(acceptor);
     let promised = stored.promised().filter(|its| *its != vote.ballot);
-    let has = match (promised, stored.vote()) {
-        (Some(promised), _) => format!("has promised {}", names.ballot_text(promised)),
-        (None, Some(vote)) => format!("has voted in {}", names.ballot_text(vote.ballot)),
-        (None, None) => String::from("has not voted"),
+    let state = match (promised, stored.vote()) {
+        (Some(ballot), _) => t!(
+            "{name} has promised {ballot}.",
+            ballot = names.ballot_text(ballot)
+        ),
+        (None, Some(vote)) => t!(
+            "{name} has voted in {ballot}.",
+            ballot = names.ballot_text(vote.ballot)
+        ),
+        (None, None) => t!("{name} has not voted."),
     };
-    let prompt = format!(
-        "{name} {has}. {} asks it to vote for {} in {}. What does it do?",
-        names.name(vote.ballot.proposer),
-        quoted(names, vote.value),
-        names.ballot_text(vote.ballot)
+    let question = t!(
+        "{proposer} asks it to vote for {value} in {ballot}. What does it do?",
+        proposer = names.name(vote.ballot.proposer),
+        value = quoted(names, vote.value),
+        ballot = names.ballot_text(vote.ballot)
     );
-    (prompt, one_of(["It votes", "It refuses"], votes, why))
+    let prompt = sentences([state, question]);
+    (
+        prompt,
+        one_of([t!("It votes"), t!("It refuses")], votes, why),
+    )
 }
 
 /// Returns two opposite answers, of which `yes` is right if `is_yes` is set. Only the right one gets the explanation.
@@ -198,29 +212,28 @@ pub fn choice(
     if chosen.is_none() && have < 2 {
         return Wording::default();
     }
-    let prompt = format!(
-        "{} is about to vote for {value}. Will it then be chosen?",
-        names.name(acceptor)
+    let prompt = t!(
+        "{name} is about to vote for {value}. Will it then be chosen?",
+        name = names.name(acceptor)
     );
-    let enough = format!("{needed} of {all} acceptors are enough.");
+    let enough = t!("{needed} of {all} acceptors are enough.");
     let mut answers = vec![Answer::new(
-        "Yes, permanently",
+        t!("Yes, permanently"),
         chosen.is_some(),
         chosen.clone().unwrap_or_default(),
     )];
     match chosen {
         Some(_) if needed < all => {
-            answers.push(Answer::new(
-                format!("No, all {all} must vote"),
-                false,
-                enough,
-            ));
+            answers.push(Answer::new(t!("No, all {all} must vote"), false, enough));
         }
         Some(_) => {}
         None => {
-            let why = format!("It has {have} of {needed} votes.");
+            let why = t!("It has {have} of {needed} votes.");
             answers.push(Answer::new(
-                format!("No, it needs {needed} votes"),
+                t!(
+                    "No, it needs {count} vote" | "No, it needs {count} votes",
+                    count = needed
+                ),
                 true,
                 why,
             ));
@@ -231,8 +244,8 @@ pub fn choice(
         .filter(|(_, its)| its.node.learner().is_some());
     if let Some((learner, _)) = learners.next() {
         let name = names.name(learner);
-        let why = format!("Votes choose a value, whether or not {name} has received them.");
-        answers.push(Answer::new(format!("Not until {name} knows"), false, why));
+        let why = t!("Votes choose a value, whether or not {name} has received them.");
+        answers.push(Answer::new(t!("Not until {name} knows"), false, why));
     }
     (prompt, answers)
 }

@@ -1,5 +1,7 @@
 //! The question and the takeaway of each lesson, which are read from its file at compile time.
 
+use crate::base::i18n::translate_in;
+
 /// A lesson: a built-in scenario with an opening question and a conclusion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lesson {
@@ -12,6 +14,18 @@ pub struct Lesson {
 }
 
 impl Lesson {
+    /// Returns the question in the reader's language.
+    #[doc(hidden)]
+    pub fn shown_question(&self) -> &'static str {
+        translate_in(self.id, self.question)
+    }
+
+    /// Returns the conclusion in the reader's language.
+    #[doc(hidden)]
+    pub fn shown_takeaway(&self) -> &'static str {
+        translate_in(self.id, self.seen)
+    }
+
     pub(super) const fn of(id: &'static str, file: &'static str) -> Self {
         Self {
             id,

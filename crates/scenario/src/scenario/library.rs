@@ -1,5 +1,7 @@
 //! The built-in scenarios, in the groups of the web page's menu. Each id names a file in `library/`.
 
+use crate::base::mark;
+
 use super::course::{Lesson, find};
 
 macro_rules! library {
@@ -7,8 +9,8 @@ macro_rules! library {
         &[$(($id, include_str!(concat!("library/", $id, ".json")))),*]
     };
     (
-        lessons { $($part:literal: [$($lesson:literal)*])* }
-        others { $($group:literal: [$($other:literal)*])* }
+        lessons { $(mark!($part:literal): [$($lesson:literal)*])* }
+        others { $(mark!($group:literal): [$($other:literal)*])* }
     ) => {
         /// The id and JSON text of each built-in scenario: the lessons in order, and then the others by group. The page
         /// opens on the first.
@@ -17,8 +19,8 @@ macro_rules! library {
         /// The title and size of each group of built-in scenarios. The groups divide [`BUILT_IN`] into consecutive
         /// ranges.
         pub const GROUPS: &[(&str, usize)] = &[
-            $(($part, [$($lesson),*].len()),)*
-            $(($group, [$($other),*].len()),)*
+            $((mark!($part), [$($lesson),*].len()),)*
+            $((mark!($group), [$($other),*].len()),)*
         ];
 
         /// The ids of [`BUILT_IN`], for programs that must not contain all of its texts.
@@ -39,7 +41,7 @@ macro_rules! library {
 
 library! {
     lessons {
-        "Lessons: one decision": [
+        mark!("Lessons: one decision"): [
             "hello"
             "one-boss"
             "first-vote-wins"
@@ -52,38 +54,38 @@ library! {
             "duel"
             "own-value-always"
         ]
-        "Lessons: a replicated log": [
+        mark!("Lessons: a replicated log"): [
             "log-slots"
             "log-one-leader"
             "log-gap"
         ]
-        "Advanced lessons": [
+        mark!("Advanced lessons"): [
             "log-replace"
             "log-lease"
         ]
     }
     others {
-        "How Paxos agrees": [
+        mark!("How Paxos agrees"): [
             "chosen-is-not-learned"
             "highest-ballot-wins"
             "flexible-quorums"
         ]
-        "Rival proposers and late messages": [
+        mark!("Rival proposers and late messages"): [
             "duel-ends"
             "late-and-double-promise"
         ]
-        "Crashes": [
+        mark!("Crashes"): [
             "minority-down"
             "majority-down"
             "crash-with-storage"
         ]
-        "Broken networks": [
+        mark!("Broken networks"): [
             "rough-network"
             "one-way-link"
             "quorum-loss"
             "chained"
         ]
-        "Without a rule": [
+        mark!("Without a rule"): [
             "accept-ignores-promise"
             "shared-ballots"
             "accept-keeps-promise"
@@ -91,7 +93,7 @@ library! {
             "quorums-that-do-not-meet"
             "learner-adds-ballots"
         ]
-        "Bugs from real code": [
+        mark!("Bugs from real code"): [
             "stale-promise"
             "forgetful-proposer"
             "counts-messages"
@@ -100,14 +102,14 @@ library! {
             "one-vote-learns"
             "first-vote-only"
         ]
-        "Rule variants": [
+        mark!("Rule variants"): [
             "strict-accept"
             "keeps-highest-vote"
             "answers-equal-prepare"
             "answers-any-prepare"
             "one-vote-per-ballot"
         ]
-        "Well-known questions": [
+        mark!("Well-known questions"): [
             "so-29880949"
             "so-29880949-broken"
             "ps-five-acceptors"
@@ -125,7 +127,7 @@ library! {
             "four-2-2"
             "four-3-2"
         ]
-        "Replicated log (Multi-Paxos)": [
+        mark!("Replicated log (Multi-Paxos)"): [
             "live-cluster"
             "log-pipelining"
             "log-two-leaders"
@@ -140,7 +142,7 @@ library! {
             "log-whole-log"
             "log-early-answer"
         ]
-        "Membership changes and leases": [
+        mark!("Membership changes and leases"): [
             "log-window"
             "log-old-promises"
             "log-slow-clock"

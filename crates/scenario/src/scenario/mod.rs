@@ -62,6 +62,8 @@ pub mod suggest;
 #[doc(hidden)]
 pub mod text;
 mod view;
+#[doc(hidden)]
+pub mod wording;
 mod write;
 
 use std::fmt;

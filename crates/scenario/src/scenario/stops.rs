@@ -8,7 +8,7 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::protocol::single::Kind;
 use crate::simulation::{Cluster, Event, Fact, MessageId, Millis, shorten};
 
@@ -16,6 +16,8 @@ use super::{Limit, Meter, Occasion, Scenario, Subject, When, limits};
 
 /// The time that it takes to read one word.
 const READING_PER_WORD: Duration = Duration::from_millis(250);
+/// The time that it takes to read one character of Chinese or Japanese, which have no spaces between words.
+const READING_PER_CHARACTER: Duration = Duration::from_millis(150);
 /// The minimum reading time of a note.
 const MIN_READING: Duration = Duration::from_millis(2_500);
 
@@ -63,7 +65,11 @@ pub struct LeftOut {
 
 impl fmt::Display for LeftOut {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "notes[{}] is left out: {}", self.note, self.why)
+        f.write_str(&t!(
+            "notes[{index}] is left out: {reason}",
+            index = self.note,
+            reason = self.why
+        ))
     }
 }
 
@@ -213,21 +219,26 @@ impl<'s> Watch<'s> {
         };
         let Some(moment) = moment else {
             return Err(match (whole, note.when) {
-                (false, _) => format!("it is not due within the first {} events", self.now.events),
-                (true, When::At(time)) => format!(
-                    "the run ends at {} ms, but the note is due at {time} ms",
-                    self.scenario.until
+                (false, _) => t!(
+                    "it is not due within the first {count} event"
+                        | "it is not due within the first {count} events",
+                    count = self.now.events
                 ),
-                (true, When::On(occasion)) => {
-                    format!("“{}” does not happen in this run", occasion.name())
-                }
+                (true, When::At(time)) => t!(
+                    "the run ends at {end} ms, but the note is due at {time} ms",
+                    end = self.scenario.until
+                ),
+                (true, When::On(occasion)) => t!(
+                    "“{event}” does not happen in this run",
+                    event = occasion.name()
+                ),
             });
         };
         // The note was written for a run without user commands, so leave it out if a recorded user command (in `asked`)
         // precedes it.
         let asked = self.scenario.asked.first();
         if asked.is_some_and(|its| its.at <= moment.time && its.after < moment.events) {
-            return Err("a user command changed the run before the note was due".into());
+            return Err(t!("a user command changed the run before the note was due").into());
         }
         let about = note.about.iter().map(|its| self.find(its, moment));
         let text = [&note.title, &note.text].map(|text| self.scenario.filled_in(text));
@@ -247,7 +258,7 @@ impl<'s> Watch<'s> {
             let id = setup.id_of(name);
             id.ok_or_else(|| {
                 let name = shorten(name, limits::NAME);
-                format!("it refers to “{name}”, but there is no such process")
+                t!("it refers to “{name}”, but there is no such process")
             })
         };
         let (kind, from, to, nth) = match subject {
@@ -263,9 +274,9 @@ impl<'s> Watch<'s> {
         let found = self.wanted.binary_search_by_key(&key, |its| its.key);
         match found.ok().and_then(|index| self.wanted[index].sent) {
             Some((id, steps)) if steps <= moment.steps => Ok(About::Message(id)),
-            _ => Err(format!(
-                "it refers to {} from {from} to {to}, which has not been sent by then",
-                numbered(kind, nth)
+            _ => Err(t!(
+                "it refers to {message} from {from} to {to}, which has not been sent by then",
+                message = numbered(kind, nth)
             )),
         }
     }
@@ -294,10 +305,18 @@ fn key(scenario: &Scenario, subject: &Subject) -> Option<Key> {
 
 /// Estimates the time that it takes to read these texts.
 pub fn reading(texts: &[impl AsRef<str>]) -> Duration {
-    let words = texts
+    let (mut words, mut characters) = (0, 0);
+    for word in texts
         .iter()
-        .flat_map(|text| text.as_ref().split_whitespace());
-    (READING_PER_WORD * words.count() as u32).max(MIN_READING)
+        .flat_map(|text| text.as_ref().split_whitespace())
+    {
+        words += 1;
+        characters += word
+            .chars()
+            .filter(|it| matches!(it, '\u{3040}'..='\u{9fff}'))
+            .count() as u32;
+    }
+    (READING_PER_WORD * words + READING_PER_CHARACTER * characters).max(MIN_READING)
 }
 
 impl Scenario {
@@ -397,5 +416,6 @@ mod tests {
         let reads = |text: &str| reading(&[text.to_owned(), String::new()]).as_millis();
         assert_eq!(reads("Three short words."), 2_500);
         assert_eq!(reads(&"word ".repeat(20)), 5_000);
+        assert_eq!(reads(&"字".repeat(30)), 4_750);
     }
 }

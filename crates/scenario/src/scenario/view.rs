@@ -1,6 +1,6 @@
 //! The pictures of a run among which an author can choose.
 
-use crate::base::named_enum;
+use crate::base::{named_enum, t};
 use crate::protocol::ProtocolName;
 
 struct Row {
@@ -46,10 +46,14 @@ impl View {
     pub fn requirement(self) -> &'static str {
         match self {
             Self::Log => {
-                "the view log needs a replicated log; use sequence, or lanes for single-decree Paxos"
+                t!(
+                    "the view log needs a replicated log; use sequence, or lanes for single-decree Paxos"
+                )
             }
             _ => {
-                "the view lanes needs single-decree Paxos; use sequence, or log for a replicated log"
+                t!(
+                    "the view lanes needs single-decree Paxos; use sequence, or log for a replicated log"
+                )
             }
         }
     }

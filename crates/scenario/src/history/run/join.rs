@@ -6,7 +6,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 
@@ -33,13 +33,13 @@ pub enum JoinError {
 impl fmt::Display for JoinError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            JoinError::Acceptor => f.write_str("an acceptor cannot join a run"),
+            JoinError::Acceptor => f.write_str(t!("an acceptor cannot join a run")),
             JoinError::Refused(why) => f.write_str(refusal(*why)),
             JoinError::Setup(error) => error.fmt(f),
-            JoinError::TooLong => write!(
-                f,
-                "the run and its branches have more than {MAX_REPLAY_WORK} events, too many to add a process"
-            ),
+            JoinError::TooLong => f.write_str(&t!(
+                "the run and its branches have more than {limit} events, too many to add a process",
+                limit = MAX_REPLAY_WORK
+            )),
         }
     }
 }

@@ -3,8 +3,10 @@
 //!
 //! A *stop* is a position at which playback pauses to show a caption. The *cursor* is the position that the user sees.
 
-use crate::base::Ballot;
+use crate::base::i18n::sentences;
+use crate::base::{Ballot, t};
 use crate::protocol::{Invariant, Milestone, Protocol};
+use crate::scenario::wording::sentence;
 use crate::simulation::{Event, Fact, LossReason, Names};
 
 use super::super::stops::Stops;
@@ -74,19 +76,6 @@ pub fn is_fault<P: Protocol>(fact: &Fact<P>) -> bool {
     importance(fact) == Some(Importance::Fault)
 }
 
-/// Formats an event as a caption. Unlike a row of the event list, it ends with a period.
-pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String {
-    let text = match fact {
-        Fact::Partitioned { groups } if groups.len() == 2 => {
-            let [one, other] =
-                [0, 1].map(|side| names.list(&groups[side].iter().copied().collect()));
-            format!("A partition separates {one} from {other}")
-        }
-        _ => names.fact(fact).to_string(),
-    };
-    format!("{}.", text.trim_end_matches('.'))
-}
-
 impl<P: Protocol> Run<P> {
     /// Returns the caption of the recorded event at `index`. The caption of a violation includes the event that caused
     /// it.
@@ -110,14 +99,16 @@ impl<P: Protocol> Run<P> {
                     | Fact::Restarted { .. }
             )
         }) {
-            Some(cause) if invariant == Invariant::Agreement => {
-                format!("{} This violates agreement.", sentence(names, cause))
+            Some(cause) => {
+                let verdict = match invariant {
+                    Invariant::Agreement => t!("This violates agreement.").into(),
+                    _ => t!(
+                        "Invariant violated: {violation}",
+                        violation = invariant.violation()
+                    ),
+                };
+                sentences([sentence(names, cause), verdict])
             }
-            Some(cause) => format!(
-                "{} Invariant violated: {}",
-                sentence(names, cause),
-                invariant.violation()
-            ),
             None => sentence(names, &events[index].fact),
         }
     }

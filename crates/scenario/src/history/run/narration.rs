@@ -7,11 +7,14 @@
 use std::cell::LazyCell;
 use std::sync::{Arc, OnceLock};
 
+use crate::base::i18n::add_sentence;
+use crate::base::t;
 use crate::protocol::{HasKind as _, Protocol};
 use crate::record::event_name;
 use crate::scenario::Authoring;
 use crate::scenario::guide::{Guide, Show};
 use crate::scenario::text::{is_note_in, view_in};
+use crate::scenario::wording::sentence;
 use crate::scenario::{
     About, Anchor, EventNote, IDS, LeftOut, Narration, Origin, Subject, View, limits,
 };
@@ -19,11 +22,8 @@ use crate::simulation::{Envelope, Fact, Names};
 
 use super::super::hash;
 use super::super::stops::Stops;
-use super::key_events::{importance, is_fault, sentence};
+use super::key_events::{importance, is_fault};
 use super::{Position, Run};
-
-/// Ends the caption of a note that may be false on the current branch.
-const OTHER_BRANCH: &str = " (⚠ This note was written for a different sequence of events.)";
 
 impl<P: Protocol> Run<P> {
     /// Returns the author's notes, if the run has any in place of its scenario's.
@@ -153,9 +153,12 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the author's title, or else the scenario's.
     pub fn title(&self) -> &str {
-        let title = self.narration().map(|narration| &narration.title);
-        let title = title.filter(|title| !title.trim().is_empty());
-        title.unwrap_or(&self.scenario.title)
+        self.authored_title().unwrap_or(self.scenario.shown_title())
+    }
+
+    pub(in crate::history) fn authored_title(&self) -> Option<&str> {
+        let title = self.narration().map(|narration| &*narration.title);
+        title.filter(|title| !title.trim().is_empty())
     }
 
     /// Discards a narration's cached stops, because the events of the current branch have changed.
@@ -271,7 +274,7 @@ impl<P: Protocol + 'static> Run<P> {
         let Some((index, event)) = main else {
             return EventNote {
                 history,
-                ..EventNote::new(None, "Nothing has happened yet.".into())
+                ..EventNote::new(None, t!("Nothing has happened yet.").into())
             };
         };
         // Identify the event by its content, and by how many earlier events have the same content.
@@ -415,7 +418,7 @@ impl<P: Protocol + 'static> Run<P> {
             if moment.is_none() {
                 Arc::make_mut(&mut stops.story).left_out.push(LeftOut {
                     note: index,
-                    why: "its event does not happen in this run".into(),
+                    why: t!("its event does not happen in this run").into(),
                 });
             }
             let about = note.about.iter().filter_map(|it| self.find_subject(it));
@@ -425,7 +428,8 @@ impl<P: Protocol + 'static> Run<P> {
                 && histories.get(self.recording.events_at(moment.steps)) != Some(&history)
             {
                 stops.from_other_branch.push(index);
-                caption[1] += OTHER_BRANCH;
+                let warning = t!("(⚠ This note was written for a different sequence of events.)");
+                add_sentence(&mut caption[1], warning);
             }
             stops.add(caption, moment, about.collect());
             stops.moments.push(moment);

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::base::mark;
 use crate::protocol::{Mutations, Protocol};
 use crate::scenario::{Scenario, limits};
 use crate::simulation::{Command, Refusal, Setup, SetupError};
@@ -27,7 +28,7 @@ impl Run {
         let mut scenario = Scenario::clone(&self.scenario);
         // Drop the scenario's captions and expectations, which describe the run with the original rules.
         scenario.forget_story();
-        scenario.summary = "The same with other rules.".into();
+        scenario.summary = mark!("The same with other rules.").into();
         scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
         // `with_message_by_ordinal` finds only messages that were sent before the position shown, so move a copy of the

@@ -1,6 +1,6 @@
 //! Picks the round of a ballot in the middle of a run.
 
-use crate::base::{ProcessId, Round};
+use crate::base::{ProcessId, Round, t};
 use crate::protocol::Rounds;
 use crate::scenario::Scenario;
 
@@ -27,10 +27,10 @@ impl Run {
                 .check_round(proposer, round)
                 .map_err(|why| format!("{} {why}", self.scenario.setup.spec(proposer).shown()))?;
             if !rounds.set(proposer, next, round) {
-                return Err(format!(
-                    "A run can have {} picked rounds, each from 1 to {}",
-                    Rounds::CAPACITY,
-                    Rounds::HIGHEST
+                return Err(t!(
+                    "A run can have {limit} picked rounds, each from 1 to {highest}",
+                    limit = Rounds::CAPACITY,
+                    highest = Rounds::HIGHEST
                 ));
             }
         }
@@ -40,7 +40,7 @@ impl Run {
         }
         if self.branches.len() == 1 && self.cursor.steps == self.branch().end.steps {
             run.replay_as(scenario)
-                .map_err(|_| "This run is too long to pick a round")?;
+                .map_err(|_| t!("This run is too long to pick a round"))?;
         } else {
             run = self.sibling(scenario).map_err(|why| why.to_string())?;
             run.repeat(self);

@@ -1,29 +1,33 @@
 //! Explains words and lines that a text script does not have.
 
-use crate::base::shorten;
+use crate::base::i18n::{add_sentence, translate};
+use crate::base::{mark, shorten, t};
 use crate::scenario::limits;
 use crate::scenario::suggest::closest;
 
 use super::words::{ARROW, Checked, KEYWORDS, SOFT_KEYWORDS, VERBS, Word, keys};
 
-pub(super) const NEEDS_LOG: &str =
-    "this script decides one value. For a log with slots, put “protocol multi-paxos” at the top.";
+pub(super) const NEEDS_LOG: &str = mark!(
+    "this script decides one value. For a log with slots, put “protocol multi-paxos” at the top."
+);
 pub(super) const NO_FAST_ROUNDS: &str =
-    "text has no fast rounds. Each ballot has a Prepare and then an Accept.";
+    mark!("text has no fast rounds. Each ballot has a Prepare and then an Accept.");
 
 /// Words for what text leaves out, with the explanation.
 const LEFT_OUT: [(&[&str], &str); 5] = [
     (&["fast", "any"], NO_FAST_ROUNDS),
     (
         &["client", "clients", "request", "requests"],
-        "text has no clients. Give the value to a proposer, as in “P proposes x”.",
+        mark!("text has no clients. Give the value to a proposer, as in “P proposes x”."),
     ),
     (
         &[
             "learn", "learns", "learned", "commit", "commits", "decide", "decides", "decided",
             "success",
         ],
-        "text has no learn or commit message. Learners get the votes with the replies to an Accept, and “expect chosen x” checks the outcome.",
+        mark!(
+            "text has no learn or commit message. Learners get the votes with the replies to an Accept, and “expect chosen x” checks the outcome."
+        ),
     ),
     (
         &[
@@ -34,11 +38,15 @@ const LEFT_OUT: [(&[&str], &str); 5] = [
             "elect",
             "elected",
         ],
-        "text has no heartbeats or elections of their own. A server leads once a quorum has answered its “prepare”.",
+        mark!(
+            "text has no heartbeats or elections of their own. A server leads once a quorum has answered its “prepare”."
+        ),
     ),
     (
         &["drop", "drops", "lose", "delay", "duplicate"],
-        "end the arrow with “lost” or “twice”, as in “P prepare -> C lost”. To delay a message, leave its receiver out.",
+        mark!(
+            "end the arrow with “lost” or “twice”, as in “P prepare -> C lost”. To delay a message, leave its receiver out."
+        ),
     ),
 ];
 
@@ -47,25 +55,56 @@ pub(super) fn shown(word: &str) -> String {
     format!("“{}”", shorten(word, limits::NAME))
 }
 
+/// What a word was expected to name.
+#[derive(Clone, Copy)]
+pub(super) enum Term {
+    Action,
+    Invariant,
+    Keyword,
+    Process,
+    Rule,
+    View,
+}
+
+/// Says that `word` is not `what`, and suggests the word that is `meant` or else lists the `known` ones.
+fn mismatch(word: &str, what: Term, meant: Option<&str>, known: &[&str]) -> String {
+    let word = shown(word);
+    let problem = match what {
+        Term::Action => t!("{word} is not an action."),
+        Term::Invariant => t!("{word} is not an invariant."),
+        Term::Keyword => t!("{word} is not a keyword."),
+        Term::Process => t!("{word} is not a process."),
+        Term::Rule => t!("{word} is not a rule that can be broken."),
+        Term::View => t!("{word} is not a view."),
+    };
+    let advice = match meant {
+        Some(meant) => t!("Did you mean {word}?", word = shown(meant)),
+        None => t!("Use one of these: {choices}.", choices = known.join(", ")),
+    };
+    advised(problem, &advice)
+}
+
+/// Appends a sentence of advice, which may be empty, to an error.
+pub(super) fn advised(mut error: String, advice: &str) -> String {
+    add_sentence(&mut error, advice);
+    error
+}
+
 /// Says that `word` is not `what`, and suggests one of the `known` words or else lists them.
-pub(super) fn unknown(word: &str, what: &str, known: &[&str]) -> String {
+pub(super) fn unknown(word: &str, what: Term, known: &[&str]) -> String {
     let other_case = known
         .iter()
         .copied()
         .find(|known| known.eq_ignore_ascii_case(word));
     let similar = |word: &str| closest(word, known.iter().copied());
-    let advice = match other_case
+    let meant = other_case
         .or(similar(word))
-        .or(similar(&word.to_ascii_lowercase()))
-    {
-        Some(meant) => format!("Did you mean {}?", shown(meant)),
-        None => format!("Use one of these: {}.", known.join(", ")),
-    };
-    format!("{} is not {what}. {advice}", shown(word))
+        .or(similar(&word.to_ascii_lowercase()));
+    mismatch(word, what, meant, known)
 }
 
 /// Finds a word among the `known` ones, or lists them, nearest first.
-pub(super) fn position(word: &str, what: &str, known: &[&str]) -> Checked<usize> {
+pub(super) fn position(word: &str, what: Term, known: &[&str]) -> Checked<usize> {
     if let Some(found) = known
         .iter()
         .position(|name| name.eq_ignore_ascii_case(word))
@@ -79,11 +118,7 @@ pub(super) fn position(word: &str, what: &str, known: &[&str]) -> Checked<usize>
         let is_far = !name.contains(&typed) && edits > typed.len() / 3;
         u64::from(is_far) << 32 | edits as u64
     });
-    Err(format!(
-        "{} is not {what}. Use one of these: {}.",
-        shown(word),
-        nearest.join(", ")
-    ))
+    Err(mismatch(word, what, None, &nearest))
 }
 
 /// Explains an invalid line if it has a word for something that text leaves out. `is_name` excludes processes' names.
@@ -103,14 +138,15 @@ pub(super) fn left_out(words: &[Word], is_name: &dyn Fn(&str) -> bool) -> Option
         "initial",
     ];
     if has(&states) && !keys(words).contains(&ARROW) {
-        let why = "a run starts empty, so a line cannot set an acceptor’s state. Write the lines that lead to it; “paxos \
-                   check --reach” finds a run to a given state. To check a state, write “expect A voted x”.";
+        let why = t!(
+            "a run starts empty, so a line cannot set an acceptor’s state. Write the lines that lead to it; “paxos check --reach” finds a run to a given state. To check a state, write “expect A voted x”."
+        );
         return Some(why.into());
     }
     LEFT_OUT
         .iter()
         .find(|(terms, _)| has(terms))
-        .map(|(_, why)| (*why).into())
+        .map(|(_, why)| translate(why).into())
 }
 
 /// Explains a line that has neither a keyword nor a verb.
@@ -127,9 +163,11 @@ pub(super) fn unknown_line(words: &[Word]) -> String {
         .find(|word| closest(&word.key, VERBS).is_some());
     let is_keyword = closest(&first.to_ascii_lowercase(), keywords.iter().copied()).is_some();
     match mistyped_verb.or(before_arrow.map(|at| &words[at - 1])) {
-        _ if is_keyword && before_arrow.is_none() => unknown(first, "a keyword", &keywords),
+        _ if is_keyword && before_arrow.is_none() => unknown(first, Term::Keyword, &keywords),
         // The remaining verbs are other forms of these.
-        Some(verb) => unknown(&verb.text, "an action", &VERBS[..9]),
-        None => "expected a line such as “acceptors A B C”, “P proposes x”, “P prepare -> A B”, “crash A”, “restart A”, “note: …” or “# …”.".into(),
+        Some(verb) => unknown(&verb.text, Term::Action, &VERBS[..9]),
+        None => t!(
+            "expected a line such as “acceptors A B C”, “P proposes x”, “P prepare -> A B”, “crash A”, “restart A”, “note: …” or “# …”."
+        ).into(),
     }
 }

@@ -1,7 +1,9 @@
 //! Summarizes the events of one line of a text script in a caption.
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Value};
+use crate::base::i18n::{full_stop, list, sentences};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, t};
 use crate::protocol::{Any, Invariant};
+use crate::scenario::wording::sentence;
 use crate::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names};
 
 use super::dialect::{Act, Dialect, Placed, Reason, act_in};
@@ -10,61 +12,66 @@ use super::dialect::{Act, Dialect, Placed, Reason, act_in};
 const MAX_LISTED: usize = 6;
 
 /// Spells out a small number.
-fn number(count: usize) -> String {
-    let words = [
-        "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine",
-    ];
-    words
-        .get(count)
-        .map_or_else(|| count.to_string(), |&word| word.into())
+pub(super) fn number(count: usize) -> String {
+    String::from(match count {
+        0 => t!("number" @ "no"),
+        1 => t!("number" @ "one"),
+        2 => t!("number" @ "two"),
+        3 => t!("number" @ "three"),
+        4 => t!("number" @ "four"),
+        5 => t!("number" @ "five"),
+        6 => t!("number" @ "six"),
+        7 => t!("number" @ "seven"),
+        8 => t!("number" @ "eight"),
+        9 => t!("number" @ "nine"),
+        _ => return count.to_string(),
+    })
 }
 
-/// Returns a phrase such as "has one promise and needs two".
-pub(super) fn shortfall(noun: &str, (have, need): (u16, u16)) -> String {
-    let plural = if have == 1 { "" } else { "s" };
-    format!(
-        "has {} {noun}{plural} and needs {}",
-        number(have.into()),
-        number(need.into())
+/// Returns a clause such as "P has one promise and needs two".
+pub(super) fn promises_so_far(name: &str, (count, need): (u16, u16)) -> String {
+    let (have, need) = (number(count.into()), number(need.into()));
+    t!(
+        "{name} has {have} promise and needs {need}"
+            | "{name} has {have} promises and needs {need}"
     )
 }
 
-/// Returns " in slot 2", or nothing without a log.
-pub(super) fn in_slot(slot: Option<u32>) -> String {
-    slot.map_or_else(String::new, |slot| format!(" in slot {slot}"))
+/// Names a value or a message with its slot, if there is a log.
+pub(super) fn in_slot(item: String, slot: Option<u32>) -> String {
+    match slot {
+        Some(slot) => t!("{item} in slot {slot}"),
+        None => item,
+    }
 }
 
 /// Joins one phrase per slot as "a, b and c". A long list keeps its end, which is the news.
 pub(super) fn listed(mut phrases: Vec<String>) -> String {
-    let last = phrases.pop().unwrap_or_default();
-    match phrases.len() {
-        0 => last,
-        count if count < MAX_LISTED => format!("{} and {last}", phrases.join(", ")),
-        count => format!(
-            "{} and {last}, after {} earlier slots",
-            phrases[count - 2..].join(", "),
-            number(count - 2)
-        ),
+    if phrases.len() <= MAX_LISTED {
+        return list(phrases);
     }
+    let count = phrases.len() - 3;
+    let (latest, number) = (list(phrases.split_off(count)), number(count));
+    t!("{latest}, after {number} earlier slot" | "{latest}, after {number} earlier slots")
 }
 
-/// Returns a phrase such as "for “x” in 1.P", or "for “x” in slot 2 (ballot 1.P)".
+/// Names a vote, such as "“x” in 1.P", or "“x” in slot 2 (ballot 1.P)".
 pub(super) fn vote_text(names: &Names, (slot, vote): Placed) -> String {
     let (value, ballot) = (names.value_text(vote.value), names.ballot_text(vote.ballot));
     match slot {
-        None => format!("for “{value}” in {}", named(names, vote.ballot)),
-        Some(slot) => format!("for “{value}” in slot {slot} (ballot {ballot})"),
+        None => t!("“{value}” in {ballot}", ballot = named(names, vote.ballot)),
+        Some(slot) => t!("“{value}” in slot {slot} (ballot {ballot})"),
     }
 }
 
 /// Names a ballot in a sentence. A label such as `5` or `n` needs the noun, which `1.P` does not.
 pub(super) fn named(names: &Names, ballot: Ballot) -> String {
     let has_label = names.setup().extensions.labels.get(ballot).is_some();
-    format!(
-        "{}{}",
-        if has_label { "ballot " } else { "" },
-        names.ballot_text(ballot)
-    )
+    let ballot = names.ballot_text(ballot);
+    match has_label {
+        true => t!("ballot {ballot}"),
+        false => ballot,
+    }
 }
 
 /// Describes the cluster before anything has happened.
@@ -76,9 +83,9 @@ pub(super) fn opening(cluster: &Cluster) -> String {
         quorums.acceptors().len(),
     );
     if promises == votes {
-        format!("A quorum is {votes} of {all} acceptors.")
+        t!("A quorum is {votes} of {all} acceptors.")
     } else {
-        format!("Phase 1 needs {promises} of {all} acceptors, and phase 2 needs {votes}.")
+        t!("Phase 1 needs {promises} of {all} acceptors, and phase 2 needs {votes}.")
     }
 }
 
@@ -122,12 +129,56 @@ pub(super) fn late_reports(events: &[Event]) -> ProcessSet {
     late
 }
 
+/// What several processes can do alike, in one sentence.
+#[derive(Clone, Copy, PartialEq)]
+enum Deed {
+    Promise,
+    ReportVote,
+    ReportVotes,
+    Vote,
+    Reject,
+    IgnorePrepare,
+    Ignore,
+    ReceiveTwice,
+    ReceiveDuplicate,
+    ReceiveDelayed,
+}
+
+impl Deed {
+    /// Says that `count` processes do this. `details` fill the sentence's other placeholders, in order.
+    fn sentence(self, who: &Phrase, count: u16, details: &[String; 2]) -> String {
+        let ([ballot, promised], [votes, _], [message, senders]) = (details, details, details);
+        match self {
+            Self::Promise => t!("{who} promises {ballot}." | "{who} promise {ballot}."),
+            Self::ReportVote => t!(
+                "{who} reports a vote for {vote}." | "{who} report a vote for {vote}.",
+                vote = votes
+            ),
+            Self::ReportVotes => {
+                t!("{who} reports votes for {votes}." | "{who} report votes for {votes}.")
+            }
+            Self::Vote => t!("{who} votes for {votes}." | "{who} vote for {votes}."),
+            Self::Reject => t!("{who} rejects {ballot}, having promised {promised}."
+                | "{who} reject {ballot}, having promised {promised}."),
+            Self::IgnorePrepare => t!("{who} ignores a second Prepare for {ballot}."
+                | "{who} ignore a second Prepare for {ballot}."),
+            Self::Ignore => t!("{who} ignores the message." | "{who} ignore the message."),
+            Self::ReceiveTwice => t!("{who} receives the {message} from {senders} twice."
+                | "{who} receive the {message} from {senders} twice."),
+            Self::ReceiveDuplicate => t!("{who} receives a duplicate {message} from {senders}."
+                | "{who} receive a duplicate {message} from {senders}."),
+            Self::ReceiveDelayed => t!("{who} receives a delayed {message} from {senders}."
+                | "{who} receive a delayed {message} from {senders}."),
+        }
+    }
+}
+
 struct Caption<'a> {
     names: &'a Names<'a>,
     /// Whether the line itself names replies, whose arrival is then the news.
     are_replies: bool,
-    /// What processes did alike: a regular verb with the rest of the sentence, and the processes.
-    deeds: Vec<((&'static str, String), ProcessSet)>,
+    /// What processes did alike, with its details, and the processes.
+    deeds: Vec<((Deed, [String; 2]), ProcessSet)>,
     /// The votes in slots that each acceptor casts.
     votes: Vec<(ProcessId, Vec<Placed>)>,
     /// How far a proposer got. Only the last such sentence is still true.
@@ -165,9 +216,9 @@ pub fn describe(names: &Names, events: &[Event], are_replies: bool) -> String {
     caption.losses(events);
     let late = late_reports(events);
     if !late.is_empty() {
-        caption.outcomes.push(format!(
-            "The report from {} arrives after the quorum, too late to count.",
-            names.list(&late)
+        caption.outcomes.push(t!(
+            "The report from {who} arrives after the quorum, too late to count.",
+            who = names.list(&late)
         ));
     }
     caption.finish()
@@ -178,47 +229,50 @@ impl Caption<'_> {
         let names = self.names;
         for (process, votes) in std::mem::take(&mut self.votes) {
             let value = |(slot, vote): &Placed| {
-                format!("“{}”{}", names.value_text(vote.value), in_slot(*slot))
+                in_slot(format!("“{}”", names.value_text(vote.value)), *slot)
             };
             self.did(
                 process,
-                "vote",
-                format!("for {}", listed(votes.iter().map(value).collect())),
+                Deed::Vote,
+                listed(votes.iter().map(value).collect()),
             );
         }
-        let deeds = self.deeds.iter().map(|((verb, rest), processes)| {
-            let ending = if processes.len() == 1 { "s" } else { "" };
-            format!("{} {verb}{ending} {rest}.", names.list(processes))
+        let deeds = self.deeds.iter().map(|((deed, details), processes)| {
+            deed.sentence(&names.list(processes), processes.len(), details)
         });
-        let mut sentences = Vec::from_iter(deeds.chain([self.progress]));
+        let mut all = Vec::from_iter(deeds.chain([self.progress]));
         if let Some((leader, plan)) = self.plan {
-            sentences.push(match self.is_elected {
-                true => format!("It {}.", listed(plan)),
-                false => format!("{} skips phase 1 and {}.", names.name(leader), listed(plan)),
+            let (name, actions) = (names.name(leader), listed(plan));
+            all.push(match self.is_elected {
+                true => t!("a leader" @ "It {actions}."),
+                false => t!("{name} skips phase 1 and {actions}."),
             });
         }
-        sentences.push(match self.chosen[..] {
+        let count = self.chosen.len();
+        all.push(match self.chosen[..] {
             [] => String::new(),
-            [(slot, value)] => format!("“{}” is chosen in slot {slot}.", names.value_text(value)),
-            ref all if all.len() > MAX_LISTED => format!("{} more slots are chosen.", all.len()),
-            ref all => format!(
-                "Slots {} are chosen.",
-                listed(all.iter().map(|it| it.0.to_string()).collect())
+            [(slot, value)] => t!(
+                "“{value}” is chosen in slot {slot}.",
+                value = names.value_text(value)
+            ),
+            _ if count > MAX_LISTED => {
+                t!("{count} more slot is chosen." | "{count} more slots are chosen.")
+            }
+            ref chosen => t!(
+                "Slots {slots} are chosen.",
+                slots = list(chosen.iter().map(|it| it.0.to_string()).collect())
             ),
         });
-        sentences.extend(self.outcomes);
+        all.extend(self.outcomes);
         if !self.learners.is_empty() {
-            sentences.push(format!(
-                "The value is now known to {}.",
-                names.list(&self.learners)
-            ));
+            let who = names.list(&self.learners);
+            all.push(t!("The value is now known to {who}."));
         }
-        sentences.retain(|sentence| !sentence.is_empty());
-        sentences.join(" ")
+        sentences(all)
     }
 
-    fn did(&mut self, process: ProcessId, verb: &'static str, rest: String) {
-        entry(&mut self.deeds, (verb, rest)).insert(process);
+    fn did(&mut self, process: ProcessId, deed: Deed, detail: String) {
+        entry(&mut self.deeds, (deed, [detail, String::new()])).insert(process);
     }
 
     /// Says which duplicates and delayed replies each process receives.
@@ -233,14 +287,17 @@ impl Caption<'_> {
             }
         }
         for ((receiver, kind), (senders, arrives)) in arrivals {
-            let (kind, senders) = (self.names.kind_title(kind), self.names.list(&senders));
-            let what = match arrives {
-                [true, true] => format!("the {kind} from {senders} twice"),
-                [false, _] => format!("a duplicate {kind} from {senders}"),
-                _ if self.are_replies => format!("a delayed {kind} from {senders}"),
+            let deed = match arrives {
+                [true, true] => Deed::ReceiveTwice,
+                [false, _] => Deed::ReceiveDuplicate,
+                _ if self.are_replies => Deed::ReceiveDelayed,
                 _ => continue,
             };
-            self.did(receiver, "receive", what);
+            let details = [
+                self.names.kind_title(kind),
+                self.names.list(&senders).to_string(),
+            ];
+            entry(&mut self.deeds, (deed, details)).insert(receiver);
         }
     }
 
@@ -271,13 +328,17 @@ impl Caption<'_> {
             let (from, to) = (names.list(&senders), names.list(&receivers));
             let is_partition = matches!(why, LossReason::CutWhenSent | LossReason::CutOnTheWay);
             self.outcomes.push(
-                match what.map(|(kind, slot)| names.kind_title(kind) + &in_slot(slot)) {
-                    None if receivers.len() == 1 => format!("{to} is down and receives nothing."),
-                    None => format!("{to} are down and receive nothing."),
+                match what.map(|(kind, slot)| in_slot(names.kind_title(kind), slot)) {
+                    None => t!(
+                        "{who} is down and receives nothing."
+                            | "{who} are down and receive nothing.",
+                        who = to,
+                        count = receivers.len()
+                    ),
                     Some(message) if is_partition => {
-                        format!("The {message} from {from} to {to} is lost in the partition.")
+                        t!("The {message} from {from} to {to} is lost in the partition.")
                     }
-                    Some(message) => format!("The {message} from {from} to {to} is lost."),
+                    Some(message) => t!("The {message} from {from} to {to} is lost."),
                 },
             );
         }
@@ -297,13 +358,15 @@ impl Caption<'_> {
             Fact::Chosen {
                 slot, vote, before, ..
             } => {
-                let (value, slot) = (names.value_text(vote.value), in_slot(slot));
-                match before {
-                    None => format!("“{value}” is chosen."),
-                    Some(before) if before.value == vote.value => {
-                        format!("“{value}” is chosen again{slot}.")
+                let value = names.value_text(vote.value);
+                match (before.map(|before| before.value == vote.value), slot) {
+                    (None, _) => t!("“{value}” is chosen."),
+                    (Some(true), None) => t!("“{value}” is chosen again."),
+                    (Some(true), Some(slot)) => t!("“{value}” is chosen again in slot {slot}."),
+                    (_, None) => t!("“{value}” is chosen too, which violates agreement."),
+                    (_, Some(slot)) => {
+                        t!("“{value}” is chosen too in slot {slot}, which violates agreement.")
                     }
-                    Some(_) => format!("“{value}” is chosen too{slot}, which violates agreement."),
                 }
             }
             Fact::Violated { invariant }
@@ -311,17 +374,17 @@ impl Caption<'_> {
             {
                 invariant.violation().into()
             }
-            Fact::Partitioned { ref groups } => {
+            Fact::Partitioned { ref groups } if groups.len() != 2 => {
                 let side = |group: &Vec<ProcessId>| {
                     names.list(&group.iter().copied().collect()).to_string()
                 };
-                match &Vec::from_iter(groups.iter().map(side))[..] {
-                    [one, other] => format!("A partition separates {one} from {other}."),
-                    sides => format!("A partition leaves these groups: {}.", sides.join("; ")),
-                }
+                let groups = Vec::from_iter(groups.iter().map(side)).join("; ");
+                t!("A partition leaves these groups: {groups}.")
             }
-            Fact::Healed { link: None } => "The partition heals.".into(),
-            Fact::Crashed { .. } | Fact::Restarted { .. } => format!("{}.", names.fact(fact)),
+            Fact::Healed { link: None } => t!("The partition heals.").into(),
+            Fact::Partitioned { .. } | Fact::Crashed { .. } | Fact::Restarted { .. } => {
+                sentence(names, fact)
+            }
             _ => return,
         };
         if !self.outcomes.contains(&outcome) {
@@ -333,18 +396,18 @@ impl Caption<'_> {
         let names = self.names;
         match act {
             Act::Promised(ballot, votes) => {
-                self.did(process, "promise", named(names, ballot));
+                self.did(process, Deed::Promise, named(names, ballot));
                 if !votes.is_empty() {
-                    let noun = if votes.len() == 1 { "a vote" } else { "votes" };
+                    let deed = if votes.len() == 1 {
+                        Deed::ReportVote
+                    } else {
+                        Deed::ReportVotes
+                    };
                     let votes = votes.into_iter().map(|vote| vote_text(names, vote));
-                    self.did(
-                        process,
-                        "report",
-                        format!("{noun} {}", listed(votes.collect())),
-                    );
+                    self.did(process, deed, listed(votes.collect()));
                 }
             }
-            Act::Voted(vote @ (None, _)) => self.did(process, "vote", vote_text(names, vote)),
+            Act::Voted(vote @ (None, _)) => self.did(process, Deed::Vote, vote_text(names, vote)),
             Act::Voted(vote) => {
                 let votes = entry(&mut self.votes, process);
                 if !votes.contains(&vote) {
@@ -352,80 +415,88 @@ impl Caption<'_> {
                 }
             }
             Act::Rejected(ballot, promised) => {
-                let (ballot, promised) = (named(names, ballot), names.ballot_text(promised));
-                self.did(
-                    process,
-                    "reject",
-                    format!("{ballot}, having promised {promised}"),
-                );
+                let details = [named(names, ballot), names.ballot_text(promised)];
+                entry(&mut self.deeds, (Deed::Reject, details)).insert(process);
             }
             Act::AlreadyPromised(ballot) => {
-                self.did(
-                    process,
-                    "ignore",
-                    format!("a second Prepare for {}", named(names, ballot)),
-                );
+                self.did(process, Deed::IgnorePrepare, named(names, ballot))
             }
-            Act::Silent => self.did(process, "ignore", "the message".into()),
+            Act::Silent => self.did(process, Deed::Ignore, String::new()),
             Act::Learned => drop(self.learners.insert(process)),
             Act::Proposed(Some(slot), value, reason) => {
-                let value = names.value_text(value);
+                let action = leader_action(&names.value_text(value), slot, reason);
                 self.plan
                     .get_or_insert((process, Vec::new()))
                     .1
-                    .push(match reason {
-                        Reason::Own => format!("proposes “{value}” in slot {slot}"),
-                        Reason::Adopted => format!("adopts “{value}” in slot {slot}"),
-                        Reason::Gap => format!("fills slot {slot} with “{value}”"),
-                        Reason::Insisted | Reason::Misled => {
-                            format!("overrides a vote with “{value}” in slot {slot}")
-                        }
-                    });
+                    .push(action);
             }
             Act::Finished(_) if !self.are_replies => self.progress.clear(),
             Act::Unneeded if !self.progress.is_empty() => {}
             act => {
                 self.is_elected |= matches!(act, Act::Elected);
-                self.progress = format!("{} {}.", names.name(process), progress(names, &act));
+                self.progress = progress(names, &names.name(process), &act);
             }
         }
     }
 }
 
-/// Says how far a proposer has got, to follow its name.
-fn progress(names: &Names, act: &Act) -> String {
+/// Says what a leader does in a slot, without naming the leader: one sentence lists several of these.
+fn leader_action(value: &str, slot: u32, reason: Reason) -> String {
+    match reason {
+        Reason::Own => t!("a leader’s action" @ "proposes “{value}” in slot {slot}"),
+        Reason::Adopted => t!("a leader’s action" @ "adopts “{value}” in slot {slot}"),
+        Reason::Gap => t!("a leader’s action" @ "fills slot {slot} with “{value}”"),
+        Reason::Insisted | Reason::Misled => {
+            t!("a leader’s action" @ "overrides a vote with “{value}” in slot {slot}")
+        }
+    }
+}
+
+/// Says how far the proposer with this name has got.
+fn progress(names: &Names, name: &str, act: &Act) -> String {
     match *act {
         Act::Started(ballot, value) => {
-            let purpose = value.map(|value| format!(" for “{}”", names.value_text(value)));
-            format!(
-                "starts ballot {}{}",
-                names.ballot_text(ballot),
-                purpose.unwrap_or_default()
-            )
+            let ballot = names.ballot_text(ballot);
+            match value.map(|value| names.value_text(value)) {
+                Some(value) => t!("{name} starts ballot {ballot} for “{value}”."),
+                None => t!("{name} starts ballot {ballot}."),
+            }
         }
-        Act::Queued(value) => format!(
-            "is still in phase 1, so “{}” waits",
-            names.value_text(value)
+        Act::Queued(value) => t!(
+            "{name} is still in phase 1, so “{value}” waits.",
+            value = names.value_text(value)
         ),
-        Act::CountedPromise(counted) => shortfall("promise", counted),
-        Act::Elected => "has a quorum and leads".into(),
+        Act::CountedPromise(counted) => full_stop(&promises_so_far(name, counted)),
+        Act::Elected => t!("{name} has a quorum and leads."),
         Act::Proposed(_, value, reason) => {
-            let verb = match reason {
-                Reason::Own | Reason::Gap => "and is free to propose",
-                Reason::Adopted => "and adopts",
-                Reason::Insisted => "but insists on",
-                Reason::Misled => "but skips the highest vote and adopts",
-            };
-            format!("has a quorum {verb} “{}”", names.value_text(value))
+            let value = names.value_text(value);
+            match reason {
+                Reason::Own | Reason::Gap => {
+                    t!("{name} has a quorum and is free to propose “{value}”.")
+                }
+                Reason::Adopted => t!("{name} has a quorum and adopts “{value}”."),
+                Reason::Insisted => t!("{name} has a quorum but insists on “{value}”."),
+                Reason::Misled => {
+                    t!("{name} has a quorum but skips the highest vote and adopts “{value}”.")
+                }
+            }
         }
-        Act::CountedVote(slot, counted) => shortfall("vote", counted) + &in_slot(slot),
-        Act::Finished(None) => "now knows that the value is chosen".into(),
-        Act::Finished(Some(slot)) => format!("now knows that slot {slot} is chosen"),
-        Act::CaughtUp(slot) => format!("now knows the log up to slot {slot}"),
-        Act::Abandoned(ballot) => format!(
-            "has abandoned {} and ignores its replies",
-            names.ballot_text(ballot)
+        Act::CountedVote(slot, (count, need)) => {
+            let (have, need) = (number(count.into()), number(need.into()));
+            match slot {
+                None => t!("{name} has {have} vote and needs {need}."
+                    | "{name} has {have} votes and needs {need}."),
+                Some(slot) => t!("{name} has {have} vote and needs {need} in slot {slot}."
+                    | "{name} has {have} votes and needs {need} in slot {slot}."),
+            }
+        }
+        Act::Finished(None) => t!("{name} now knows that the value is chosen."),
+        Act::Finished(Some(slot)) => t!("{name} now knows that slot {slot} is chosen."),
+        Act::CaughtUp(slot) => t!("{name} now knows the log up to slot {slot}."),
+        Act::Abandoned(ballot) => t!(
+            "{name} has abandoned {ballot} and ignores its replies.",
+            ballot = names.ballot_text(ballot)
         ),
-        _ => "no longer needs these replies".into(),
+        _ => t!("{name} no longer needs these replies."),
     }
 }

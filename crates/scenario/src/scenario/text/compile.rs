@@ -1,6 +1,8 @@
 //! Compiles a text script to a scenario.
 
-use crate::scenario::{Note, Scenario, ScenarioError, When, limits};
+use crate::base::i18n::add_sentence;
+use crate::base::t;
+use crate::scenario::{Authoring, Note, Scenario, ScenarioError, When, limits};
 use crate::simulation::{Millis, Setup};
 
 use super::caption::{describe, opening};
@@ -184,10 +186,71 @@ impl Compiled {
 
 fn caption_of(action: &Action, performance: &Performance, rehearsal: &Rehearsal) -> String {
     let are_replies = matches!(action, Action::Deliver(arrow) if !is_request(arrow.kind));
-    describe(&rehearsal.names(), &performance.events, are_replies)
-        + match performance.delayed {
-            0 => "",
-            1 => " The reply is delayed.",
-            _ => " The replies are delayed.",
+    let mut text = describe(&rehearsal.names(), &performance.events, are_replies);
+    let count = performance.delayed;
+    if count > 0 {
+        add_sentence(
+            &mut text,
+            &t!("The reply is delayed." | "The replies are delayed."),
+        );
+    }
+    text
+}
+
+/// Generates the captions of a stored text script again, in the reader's language. The stored commands still define
+/// the run, so nothing changes unless the script compiles to them.
+pub(crate) fn recaption(scenario: &mut Scenario, authoring: &mut Authoring) {
+    let Some(source) = authoring
+        .source
+        .as_ref()
+        .filter(|_| !scenario.notes.is_empty())
+    else {
+        return;
+    };
+    let fresh = Compiled::of(source).scenario;
+    if fresh.script != scenario.script || fresh.notes.len() != scenario.notes.len() {
+        return;
+    }
+    for (stored, fresh) in scenario.notes.iter_mut().zip(&fresh.notes) {
+        // The note editor works on copies of the captions.
+        for copy in authoring.narration.iter_mut().flat_map(|it| &mut it.notes) {
+            if copy.origin.is_generated() && copy.text == stored.text {
+                copy.text.clone_from(&fresh.text);
+            }
         }
+        stored.text.clone_from(&fresh.text);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::i18n::{key, set_catalog};
+    use crate::history::{Run, Session};
+
+    #[test]
+    fn stored_captions_follow_the_reader_and_notes_stay() {
+        let (english, chinese) = ("P starts ballot 1.P for “x”.", "P 发起 1.P");
+        let text = "acceptors A B C\nP proposes x\nP prepare -> A B\nnote: Mine.";
+        let key = key("{name} starts ballot {ballot} for “{value}”.");
+        let catalog = format!(
+            "zh\n{}\n{key:07x}\n{{name}} 发起 {{ballot}}\n",
+            "0".repeat(200)
+        );
+        for (writer, reader, caption) in [("", &*catalog, chinese), (&*catalog, "", english)] {
+            for is_narrated in [false, true] {
+                set_catalog(writer);
+                let mut run = Run::new(Compiled::of(text).scenario.into()).unwrap();
+                run.set_authoring(Authoring::of_script(text));
+                run.set_narration(is_narrated.then(|| run.editable_narration()));
+                let (link, saved) = (run.to_link(), Session::from_run(run).save());
+                set_catalog(reader);
+                let session = Session::restore(&saved).unwrap();
+                for opened in [&Run::from_link(&link).unwrap(), session.run()] {
+                    let captions = &opened.stops().captions;
+                    assert_eq!([&captions[1][1], &captions[2][1]], [caption, "Mine."]);
+                }
+            }
+        }
+    }
 }

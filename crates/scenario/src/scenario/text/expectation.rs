@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use crate::base::{Ballot, ProcessId, Value};
+use crate::base::{Ballot, ProcessId, Value, t};
 use crate::clients::chosen_log;
 use crate::protocol::multi::NOOP;
 use crate::protocol::{Any, Invariant};
 use crate::scenario::{Expect, Expected};
 
-use super::advice::shown;
-use super::caption::{in_slot, listed, named, shortfall, vote_text};
+use super::advice::{advised, shown};
+use super::caption::{in_slot, listed, named, number, vote_text};
 use super::dialect::{Dialect, Placed};
 use super::names::process;
 use super::rehearsal::Rehearsal;
@@ -82,13 +82,13 @@ fn violation(expected: Option<Invariant>, rehearsal: &Rehearsal) -> Verdict {
         expected,
         cluster.invariants().find(|(_, failure)| failure.is_some()),
     ) {
-        (None, Some((invariant, _))) => Err(format!(
-            "expected no violation, but {} is violated.",
-            invariant.name()
+        (None, Some((invariant, _))) => Err(t!(
+            "expected no violation, but {invariant} is violated.",
+            invariant = invariant.name()
         )),
-        (Some(invariant), _) if cluster.failure(invariant).is_none() => Err(format!(
-            "expected a violation of {}, but it holds here.",
-            invariant.name()
+        (Some(invariant), _) if cluster.failure(invariant).is_none() => Err(t!(
+            "expected a violation of {invariant}, but it holds here.",
+            invariant = invariant.name()
         )),
         _ => Ok(()),
     }
@@ -106,27 +106,46 @@ fn chosen(expected: Option<&str>, rehearsal: &Rehearsal) -> Verdict {
     let actual = match (cluster.chosen(), best) {
         (None, _) if expected.is_none() => return Ok(()),
         (_, Some((have, need))) if have >= need => return Ok(()),
-        (Some(vote), _) => format!(
-            "{} is chosen in {}",
-            shown(cluster.text(vote.value)),
-            named(&names, vote.ballot)
+        (Some(vote), _) => t!(
+            "{value} is chosen in {ballot}",
+            value = shown(cluster.text(vote.value)),
+            ballot = named(&names, vote.ballot)
         ),
-        (None, Some(count)) => format!("nothing is: its best ballot {}", shortfall("vote", count)),
-        (None, None) => "no acceptor has voted for it".into(),
+        (None, Some((count, need))) => t!(
+            "nothing is: its best ballot has {have} vote and needs {need}"
+                | "nothing is: its best ballot has {have} votes and needs {need}",
+            have = number(count.into()),
+            need = number(need.into())
+        ),
+        (None, None) => t!("no acceptor has voted for it").into(),
     };
-    Err(format!(
-        "expected {} to be chosen, but {actual}.{}",
-        expected.map_or("nothing".into(), shown),
-        expected.map_or_else(String::new, |_| order_advice(rehearsal))
+    let advice = expected.map_or_else(String::new, |_| order_advice(rehearsal));
+    Err(advised(
+        unmet(&expected_choice(expected, None), &actual),
+        &advice,
     ))
+}
+
+/// Joins two clauses: what a line expects, and what is true instead.
+fn unmet(expected: &str, actual: &str) -> String {
+    t!("{expected}, but {actual}.")
+}
+
+fn expected_choice(value: Option<&str>, slot: Option<u32>) -> String {
+    match (value.map(shown), slot) {
+        (None, None) => t!("expected nothing to be chosen").into(),
+        (None, Some(slot)) => t!("expected nothing to be chosen in slot {slot}"),
+        (Some(value), None) => t!("expected {value} to be chosen"),
+        (Some(value), Some(slot)) => t!("expected {value} to be chosen in slot {slot}"),
+    }
 }
 
 /// Points at a line in which the order of the promises mattered, if there is one.
 fn order_advice(rehearsal: &Rehearsal) -> String {
     rehearsal.late_reports.as_ref().map_or_else(String::new, |(line, late)| {
-        format!(
-            " A proposer acts on the first quorum of promises, so in line {line}, list {} first.",
-            rehearsal.names().list(late)
+        t!(
+            "A proposer acts on the first quorum of promises, so in line {line}, list {who} first.",
+            who = rehearsal.names().list(late)
         )
     })
 }
@@ -145,13 +164,12 @@ fn chosen_in_log(slot: Option<u32>, expected: Option<&str>, rehearsal: &Rehearsa
         None => votes.next().is_none(),
         Some(expected) => votes.any(|vote| means(expected, vote.value, rehearsal)),
     };
-    let expected = expected.map_or("nothing".into(), shown);
     (holds.then_some(())).ok_or_else(|| {
-        format!(
-            "expected {expected} to be chosen{}, but {}",
-            in_slot(slot),
-            actual_log(slot, rehearsal)
-        )
+        let error = unmet(
+            &expected_choice(expected, slot),
+            &actual_log(slot, rehearsal),
+        );
+        advised(error, &order_advice(rehearsal))
     })
 }
 
@@ -169,20 +187,26 @@ fn log(commands: &[Option<String>], rehearsal: &Rehearsal) -> Verdict {
 /// Says what is chosen in a slot, and in the log up to shortly after it.
 fn actual_log(slot: Option<u32>, rehearsal: &Rehearsal) -> String {
     let log = chosen_log(&rehearsal.cluster);
-    let entry = |command: &Option<Arc<str>>| command.as_deref().map_or("nothing".into(), shown);
-    let whole = match log.len() {
-        0 => "the log is empty.".into(),
-        1..=8 => format!(
-            "the log is {}.",
-            Vec::from_iter(log.iter().map(entry)).join(", ")
-        ),
-        length => format!("the log has {length} slots."),
+    let entry = |command: &Option<Arc<str>>| {
+        command
+            .as_deref()
+            .map_or(t!("an empty slot" @ "nothing").into(), shown)
     };
-    let actual = slot.map(|slot| entry(log.get(slot as usize - 1).unwrap_or(&None)));
-    let actual = actual
-        .map(|actual| format!("{actual} is, and "))
-        .unwrap_or_default();
-    format!("{actual}{whole}{}", order_advice(rehearsal))
+    let whole = match log.len() {
+        0 => t!("the log is empty").into(),
+        1..=8 => t!(
+            "the log is {commands}",
+            commands = Vec::from_iter(log.iter().map(entry)).join(", ")
+        ),
+        count => t!("the log has {count} slot" | "the log has {count} slots"),
+    };
+    match slot.map(|slot| log.get(slot as usize - 1)) {
+        None => whole,
+        Some(Some(Some(value))) => {
+            t!("is chosen" @ "{value} is, and {clause}", value = shown(value), clause = whole)
+        }
+        Some(_) => t!("is chosen" @ "nothing is, and {clause}", clause = whole),
+    }
 }
 
 fn claimed(acceptor: ProcessId, claim: &Claim, rehearsal: &Rehearsal) -> Checked<Verdict> {
@@ -193,29 +217,32 @@ fn claimed(acceptor: ProcessId, claim: &Claim, rehearsal: &Rehearsal) -> Checked
         .process(acceptor)
         .map(|process| &process.node);
     let Some((node, stored)) = node.and_then(|node| Some((node, node.acceptor()?))) else {
-        return Err(format!("{name} is not an acceptor."));
+        return Err(t!("{name} is not an acceptor."));
     };
     let (Claim::Promised(label) | Claim::Voted { label, .. } | Claim::Rejected(label)) = claim;
     let ballot = label
         .as_ref()
         .map(|label| rehearsal.ballot(label))
         .transpose()?;
-    let ballot_text = ballot.map_or("nothing".into(), |ballot| names.ballot_text(ballot));
+    let ballot_text = ballot.map(|ballot| names.ballot_text(ballot));
     let votes = Any::votes(node);
     let (holds, expected, actual) = match claim {
         Claim::Promised(_) => {
             let actual = match stored.promised() {
-                Some(promised) => format!("its highest promise is {}", names.ballot_text(promised)),
-                None => "it has promised nothing".into(),
+                Some(promised) => t!(
+                    "its highest promise is {ballot}",
+                    ballot = names.ballot_text(promised)
+                ),
+                None => t!("it has promised nothing").into(),
             };
-            (
-                stored.promised() == ballot,
-                format!("promised {ballot_text}"),
-                actual,
-            )
+            let expected = match ballot_text {
+                Some(ballot) => t!("expected {name} to have promised {ballot}"),
+                None => t!("expected {name} to have promised nothing"),
+            };
+            (stored.promised() == ballot, expected, actual)
         }
         Claim::Voted { slot, value, .. } => {
-            voted(votes, *slot, value.as_deref(), ballot, rehearsal)
+            voted(&name, votes, *slot, value.as_deref(), ballot, rehearsal)
         }
         Claim::Rejected(_) => {
             let mut rejections = rehearsal
@@ -228,24 +255,27 @@ fn claimed(acceptor: ProcessId, claim: &Claim, rehearsal: &Rehearsal) -> Checked
                 .into_iter()
                 .find(|(_, vote)| Some(vote.ballot) == ballot);
             let actual = match (found, vote) {
-                (Some(found), _) => format!("it rejected {}", names.ballot_text(found)),
-                (_, Some(vote)) => format!(
-                    "it voted {}. An acceptor rejects only a ballot below its promise",
-                    vote_text(&names, vote)
+                (Some(found), _) => t!("it rejected {ballot}", ballot = names.ballot_text(found)),
+                (_, Some(vote)) => t!(
+                    "it voted for {vote}. An acceptor rejects only a ballot below its promise",
+                    vote = vote_text(&names, vote)
                 ),
-                _ if stored.promised() == ballot => "it promised that ballot".into(),
-                _ => "it has not".into(),
+                _ if stored.promised() == ballot => t!("it promised that ballot").into(),
+                _ => t!("has not rejected it" @ "it has not").into(),
             };
-            (found == ballot, format!("rejected {ballot_text}"), actual)
+            let expected = match ballot_text {
+                Some(ballot) => t!("expected {name} to have rejected {ballot}"),
+                None => t!("expected {name} to have rejected nothing"),
+            };
+            (found == ballot, expected, actual)
         }
     };
-    Ok(holds
-        .then_some(())
-        .ok_or_else(|| format!("expected {name} to have {expected}, but {actual}.")))
+    Ok(holds.then_some(()).ok_or_else(|| unmet(&expected, &actual)))
 }
 
 /// Returns whether an acceptor's votes include the claimed one, what is claimed, and what is true.
 fn voted(
+    name: &str,
     mut votes: Vec<Placed>,
     slot: Option<u32>,
     value: Option<&str>,
@@ -260,22 +290,21 @@ fn voted(
             .filter(|(_, vote)| ballot.is_none_or(|it| it == vote.ballot));
         votes.any(|(_, vote)| means(value, vote.value, rehearsal))
     });
-    let in_ballot = ballot.map(|ballot| format!(" in ballot {}", names.ballot_text(ballot)));
-    let value = value.map_or("nothing".into(), shown);
+    let vote = value.map(|value| in_slot(shown(value), slot));
+    let expected = match (vote, ballot.map(|it| names.ballot_text(it)), slot) {
+        (Some(vote), Some(ballot), _) => {
+            t!("expected {name} to have voted for {vote} in ballot {ballot}")
+        }
+        (Some(vote), None, _) => t!("expected {name} to have voted for {vote}"),
+        (None, _, Some(slot)) => t!("expected {name} to have voted for nothing in slot {slot}"),
+        (None, _, None) => t!("expected {name} to have voted for nothing"),
+    };
     let actual = match votes.is_empty() {
-        true => "it has no vote".into(),
-        false => format!(
-            "it last voted {}",
-            listed(votes.iter().map(|&it| vote_text(&names, it)).collect())
+        true => t!("it has no vote").into(),
+        false => t!(
+            "it last voted for {votes}",
+            votes = listed(votes.iter().map(|&it| vote_text(&names, it)).collect())
         ),
     };
-    (
-        holds,
-        format!(
-            "voted for {value}{}{}",
-            in_slot(slot),
-            in_ballot.unwrap_or_default()
-        ),
-        actual,
-    )
+    (holds, expected, actual)
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::base::{Round, is_showable};
+use crate::base::{Round, is_showable, t};
 use crate::protocol::{Labels, Rounds};
 
 use super::advice::shown;
@@ -29,11 +29,11 @@ impl Label {
 
     pub fn parse(text: &str) -> Checked<Self> {
         let invalid = || {
-            format!(
-                "{} is not a ballot. Write a round from 1 to {} in ASCII digits, a pair such as 3.1 or (3,P), or a name such as n, in at most {} bytes.",
-                shown(text),
-                Rounds::HIGHEST,
-                Labels::BYTES
+            t!(
+                "{word} is not a ballot. Write a round from 1 to {highest} in ASCII digits, a pair such as 3.1 or (3,P), or a name such as n, in at most {limit} bytes.",
+                word = shown(text),
+                highest = Rounds::HIGHEST,
+                limit = Labels::BYTES
             )
         };
         // In `n=5`, the number is the ballot.

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use crate::base::without_invisible;
+use crate::base::{t, without_invisible};
 use crate::scenario::limits;
 
 use super::words::{VERBS, head, is_comment};
@@ -26,7 +26,11 @@ impl LineError {
 
 impl fmt::Display for LineError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Line {}: {}", self.line, self.why)
+        f.write_str(&t!(
+            "Line {line}: {error}",
+            line = self.line,
+            error = self.why
+        ))
     }
 }
 
@@ -81,10 +85,10 @@ pub fn check_size(text: &str) -> Result<(), LineError> {
     } else {
         return Ok(());
     };
-    let why = format!(
-        "the script exceeds the limit of {} lines or {} bytes.",
-        limits::TEXT_LINES,
-        limits::TEXT_FILE
+    let why = t!(
+        "the script exceeds the limit of {lines} lines or {bytes} bytes.",
+        lines = limits::TEXT_LINES,
+        bytes = limits::TEXT_FILE
     );
     Err(LineError { line, why })
 }

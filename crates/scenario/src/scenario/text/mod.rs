@@ -31,6 +31,7 @@ mod words;
 mod writer;
 
 pub use caption::describe;
+pub(crate) use compile::recaption;
 pub use compile::{Compiled, EMPTY_NOTE};
 pub(crate) use lines::is_note_in;
 pub use lines::{LineError, check_size, is_wrapper};

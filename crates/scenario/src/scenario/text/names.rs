@@ -4,11 +4,11 @@
 //! `@` and `'`, and `:` or `#` before a digit. It may end with primes. Anything else needs quotation marks, unless
 //! all names of a list have the same punctuation.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::scenario::limits;
 use crate::simulation::Setup;
 
-use super::advice::{shown, unknown};
+use super::advice::{Term, shown, unknown};
 use super::words::{ARROW, Checked, SOFT_KEYWORDS, Word, is_reserved, quoted, split};
 
 const CONJUNCTIONS: [&str; 8] = ["and", "&", "＆", "和", "与", "及", "以及", "と"];
@@ -52,14 +52,14 @@ pub(super) fn process(setup: &Setup, name: &str) -> Checked<ProcessId> {
     let known = || Vec::from_iter(setup.processes.iter().map(|spec| &*spec.name));
     setup
         .id_of(name)
-        .ok_or_else(|| unknown(name, "a process", &known()))
+        .ok_or_else(|| unknown(name, Term::Process, &known()))
 }
 
 pub(super) fn check_process_count(count: usize) -> Checked<()> {
     if count > limits::TEXT_PROCESSES {
-        return Err(format!(
-            "a script can have at most {} processes.",
-            limits::TEXT_PROCESSES
+        return Err(t!(
+            "a script can have at most {limit} processes.",
+            limit = limits::TEXT_PROCESSES
         ));
     }
     Ok(())
@@ -101,9 +101,9 @@ pub(super) fn names(words: &[Word], setup: &Setup) -> Checked<Vec<String>> {
         };
         for name in listed {
             if names.contains(&name) {
-                return Err(format!(
-                    "{} is listed twice. Put a name with spaces in quotation marks.",
-                    shown(&name)
+                return Err(t!(
+                    "{word} is listed twice. Put a name with spaces in quotation marks.",
+                    word = shown(&name)
                 ));
             }
             names.push(name);
@@ -111,27 +111,29 @@ pub(super) fn names(words: &[Word], setup: &Setup) -> Checked<Vec<String>> {
         check_process_count(names.len())?;
     }
     if names.is_empty() {
-        return Err("a name is missing.".into());
+        return Err(t!("a name is missing.").into());
     }
     Ok(names)
 }
 
 /// Checks an unquoted name. `may_have_signs` allows any punctuation.
 pub(super) fn name(text: &str, may_have_signs: bool) -> Checked<String> {
-    let why = if text == ARROW {
-        "belongs after the message, as in “P prepare -> A B”"
+    let word = shown(text);
+    Err(if text == ARROW {
+        t!("{word} belongs after the message, as in “P prepare -> A B”.")
     } else if text.eq_ignore_ascii_case("all") {
-        "works only by itself, beside an arrow. List the processes by name here"
+        t!("{word} works only by itself, beside an arrow. List the processes by name here.")
     } else if is_reserved(text) {
-        "is a keyword. Put it in quotation marks if it is a name"
+        t!("{word} is a keyword. Put it in quotation marks if it is a name.")
     } else if !text.contains(is_letter) {
-        "is not a name. List only names here, and start a comment with #"
+        t!("{word} is not a name. List only names here, and start a comment with #.")
     } else if is_joined_list(text) || !may_have_signs && !is_name(text) {
-        "does not look like a name. Separate names with spaces, put a space before a # comment, or put the name in quotation marks"
+        t!(
+            "{word} does not look like a name. Separate names with spaces, put a space before a # comment, or put the name in quotation marks."
+        )
     } else {
         return Ok(text.into());
-    };
-    Err(format!("{} {why}.", shown(text)))
+    })
 }
 
 fn is_letter(letter: char) -> bool {
@@ -231,10 +233,10 @@ fn range(first: &str, last: &str, may_be_short: bool) -> Option<Checked<Vec<Stri
         _ => return None,
     };
     if start >= end {
-        return Some(Err(format!(
-            "a range cannot go from {} to {}. Put a name with a dash in quotation marks.",
-            shown(first),
-            shown(last)
+        return Some(Err(t!(
+            "a range cannot go from {first} to {last}. Put a name with a dash in quotation marks.",
+            first = shown(first),
+            last = shown(last)
         )));
     }
     let name = |place: u32| match char::from_u32(place).filter(|_| width == 0) {

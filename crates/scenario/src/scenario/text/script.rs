@@ -1,10 +1,10 @@
 //! Reads a whole text script, and derives its cluster from its settings and proposals.
 
-use crate::base::{ProcessId, Roles};
+use crate::base::{ProcessId, Roles, t};
 use crate::scenario::limits;
 use crate::simulation::{ProcessSpec, Setup, as_read, is_name};
 
-use super::advice::shown;
+use super::advice::{advised, shown};
 use super::lines::{LineError, check_size, lines};
 use super::names::{check_process_count, process};
 use super::statement::{Action, Setting, Statement};
@@ -65,7 +65,9 @@ impl Script {
     fn add(&mut self, statement: &Statement, is_used: &dyn Fn(&str) -> bool) -> Checked<()> {
         match statement {
             Statement::Setting(_) if self.has_actions => {
-                Err("processes, quorums and rules are fixed within a run, so move this line above the first action.".into())
+                Err(t!(
+                    "processes, quorums and rules are fixed within a run, so move this line above the first action."
+                ).into())
             }
             Statement::Setting(setting) => self.set(setting, is_used),
             Statement::Action(action) => {
@@ -89,9 +91,10 @@ impl Script {
             .filter(|spec| spec.roles.acceptor)
             .count()
         {
-            0 => Err(
-                "name the acceptors first, as in “acceptors A B C” or “servers S1 S2 S3”.".into(),
-            ),
+            0 => Err(t!(
+                "name the acceptors first, as in “acceptors A B C” or “servers S1 S2 S3”."
+            )
+            .into()),
             count => Ok(count),
         }
     }
@@ -99,7 +102,7 @@ impl Script {
     fn set(&mut self, setting: &Setting, is_used: &dyn Fn(&str) -> bool) -> Checked<()> {
         match setting {
             Setting::Protocol(protocol) if *protocol == self.setup.protocol => {}
-            Setting::Protocol(_) => return Err("a script has one protocol.".into()),
+            Setting::Protocol(_) => return Err(t!("a script has one protocol.").into()),
             Setting::Processes {
                 roles,
                 names,
@@ -109,9 +112,9 @@ impl Script {
                     .first()
                     .filter(|_| !doubtful.iter().any(|word| is_used(word)))
                 {
-                    return Err(format!(
-                        "{} does not look like a name. List each process by name, as in “acceptors A B C”, and start a comment with #. If it is a name or a part of one, put the name in quotation marks.",
-                        shown(word)
+                    return Err(t!(
+                        "{word} does not look like a name. List each process by name, as in “acceptors A B C”, and start a comment with #. If it is a name or a part of one, put the name in quotation marks.",
+                        word = shown(word)
                     ));
                 }
                 self.declares_proposers |= roles.proposer;
@@ -128,7 +131,10 @@ impl Script {
                     .iter()
                     .any(|&size| !(1..=count).contains(&size.into()))
                 {
-                    return Err(format!("a quorum has from 1 to {count} acceptors."));
+                    return Err(t!(
+                        "a quorum has from 1 to {limit} acceptors.",
+                        limit = count
+                    ));
                 }
                 [self.setup.phase1, self.setup.phase2] = sizes.map(Some);
             }
@@ -144,10 +150,10 @@ impl Script {
             return Ok(());
         }
         if !is_name(name) || as_read(name) != name {
-            return Err(format!(
-                "{} is not a name: use up to {} visible characters and single spaces.",
-                shown(name),
-                limits::NAME
+            return Err(t!(
+                "{word} is not a name: use up to {limit} visible characters and single spaces.",
+                word = shown(name),
+                limit = limits::NAME
             ));
         }
         check_process_count(self.setup.processes.len() + 1)?;
@@ -166,7 +172,7 @@ impl Script {
             .any(|spec| spec.name.eq_ignore_ascii_case(name));
         if self.declares_proposers || resembles_process || !has_value {
             process(&self.setup, name)
-                .map_err(|why| why + " The keyword “proposers” declares others.")?;
+                .map_err(|why| advised(why, t!("The keyword “proposers” declares others.")))?;
         }
         self.grant(name, Roles::PROPOSER)
     }

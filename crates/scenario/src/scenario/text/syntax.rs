@@ -1,11 +1,14 @@
 //! Parses one line of a text script. The processes that earlier lines have declared decide whether a word is a name.
 
-use crate::base::{Roles, is_blank};
+use crate::base::i18n::{full_stop, translate};
+use crate::base::{Roles, is_blank, t};
 use crate::protocol::{Kind, ProtocolName};
 use crate::scenario::{View, limits};
 use crate::simulation::Setup;
 
-use super::advice::{NEEDS_LOG, NO_FAST_ROUNDS, left_out, position, shown, unknown_line};
+use super::advice::{
+    NEEDS_LOG, NO_FAST_ROUNDS, Term, advised, left_out, position, shown, unknown_line,
+};
 use super::label::Label;
 use super::lines::lines;
 use super::names::{doubtful, name, names, process};
@@ -44,7 +47,7 @@ pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
     let (keyword, rest) = head(line);
     let prose = |limit: usize, statement: fn(String) -> Statement| match rest.chars().count() {
         0 => Ok(Statement::Nothing),
-        length if length > limit => Err(format!(
+        length if length > limit => Err(t!(
             "the {keyword} has {length} characters, but the limit is {limit}."
         )),
         _ => Ok(statement(rest.into())),
@@ -70,7 +73,7 @@ pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
         "protocol" if !has_verb => Statement::Setting(protocol(&words)?),
         "view" if !has_verb => match view(&words)? {
             view if view.suits(Some(View::of_votes(setup.protocol))) => Statement::Nothing,
-            view => return Err(format!("{}.", view.requirement())),
+            view => return Err(full_stop(&view.requirement())),
         },
         "partition" if !has_verb => Statement::Action(partition(&words, setup)?),
         _ => {
@@ -88,7 +91,7 @@ pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
 
 fn view(words: &[Word]) -> Checked<View> {
     let names = View::ALL.map(View::name);
-    position(&keys(words).join(" "), "a view", &names).map(|index| View::ALL[index])
+    position(&keys(words).join(" "), Term::View, &names).map(|index| View::ALL[index])
 }
 
 /// Returns the view that a script's last valid `view` line names.
@@ -116,8 +119,10 @@ fn protocol(words: &[Word]) -> Checked<Setting> {
     match &*name.replace(|letter: char| !letter.is_alphanumeric(), "") {
         "paxos" | "basicpaxos" | "singledecreepaxos" => Ok(Setting::Protocol(ProtocolName::Paxos)),
         "multipaxos" => Ok(Setting::Protocol(ProtocolName::MultiPaxos)),
-        "fastpaxos" => Err(NO_FAST_ROUNDS.into()),
-        _ => Err("text has the protocols “paxos” and “multi-paxos”. Raft and others run as programs in the code editor.".into()),
+        "fastpaxos" => Err(translate(NO_FAST_ROUNDS).into()),
+        _ => Err(t!(
+            "text has the protocols “paxos” and “multi-paxos”. Raft and others run as programs in the code editor."
+        ).into()),
     }
 }
 
@@ -131,8 +136,8 @@ fn quorums(words: &[Word]) -> Checked<Setting> {
     };
     match sizes.map(str::parse) {
         [Ok(promises), Ok(votes)] => Ok(Setting::Quorums([promises, votes])),
-        _ if keys(words).contains(&"fast") => Err(NO_FAST_ROUNDS.into()),
-        _ => Err("write the sizes as in “quorums prepare 4, accept 2”.".into()),
+        _ if keys(words).contains(&"fast") => Err(translate(NO_FAST_ROUNDS).into()),
+        _ => Err(t!("write the sizes as in “quorums prepare 4, accept 2”.").into()),
     }
 }
 
@@ -140,15 +145,16 @@ fn broken_rules(words: &[Word], protocol: ProtocolName) -> Checked<Setting> {
     let mut known = protocol.mutations();
     known.retain(|rule| !rule.is_variant());
     let known_names = Vec::from_iter(known.iter().map(|rule| rule.name()));
-    let rule = |name: &str| Ok(known[position(name, "a rule that can be broken", &known_names)?]);
+    let rule = |name: &str| Ok(known[position(name, Term::Rule, &known_names)?]);
     let rules = words
         .iter()
         .filter(|word| word.key != "and")
         .map(|word| rule(&word.text));
     match rules.collect::<Checked<Vec<_>>>()? {
-        rules if rules.is_empty() => {
-            Err(format!("name a rule to break: {}.", known_names.join(", ")))
-        }
+        rules if rules.is_empty() => Err(t!(
+            "name a rule to break: {rules}.",
+            rules = known_names.join(", ")
+        )),
         rules => Ok(Setting::Break(rules)),
     }
 }
@@ -156,8 +162,10 @@ fn broken_rules(words: &[Word], protocol: ProtocolName) -> Checked<Setting> {
 fn partition(words: &[Word], setup: &Setup) -> Checked<Action> {
     let sides = words.split(|word| [BAR, "/"].contains(&&*word.key));
     let sides = sides.map(|side| names(side, setup)).collect::<Checked<_>>();
-    let advice = " Write the sides as in “partition P A | B C”.";
-    sides.map(Action::Partition).map_err(|why| why + advice)
+    let advice = t!("Write the sides as in “partition P A | B C”.");
+    sides
+        .map(Action::Partition)
+        .map_err(|why| advised(why, advice))
 }
 
 fn names_or_all(words: &[Word], setup: &Setup) -> Checked<Option<Vec<String>>> {
@@ -169,10 +177,10 @@ fn names_or_all(words: &[Word], setup: &Setup) -> Checked<Option<Vec<String>>> {
 fn value(words: &[Word]) -> Checked<String> {
     match words {
         [word] if !is_blank(&word.text) => Ok(word.text.clone()),
-        [] | [_] => Err("the value is missing.".into()),
-        [_, extra, ..] => Err(format!(
-            "unexpected {} after the value. Put a value with spaces in quotation marks, and write a round as “in round 3”.",
-            shown(&extra.text)
+        [] | [_] => Err(t!("the value is missing.").into()),
+        [_, extra, ..] => Err(t!(
+            "unexpected {word} after the value. Put a value with spaces in quotation marks, and write a round as “in round 3”.",
+            word = shown(&extra.text)
         )),
     }
 }
@@ -185,7 +193,7 @@ fn take_label(words: &mut Vec<Word>) -> Checked<Option<Label>> {
     else {
         return Ok(None);
     };
-    let label = Label::parse(&words.get(at + 2).ok_or("the round is missing.")?.text)?;
+    let label = Label::parse(&words.get(at + 2).ok_or(t!("the round is missing."))?.text)?;
     words.drain(at..at + 3);
     Ok(Some(label))
 }
@@ -200,10 +208,12 @@ fn take_slot(words: &mut Vec<Word>, setup: &Setup) -> Checked<Option<u32>> {
         return Ok(None);
     };
     if !setup.protocol.has_log() {
-        return Err(NEEDS_LOG.into());
+        return Err(translate(NEEDS_LOG).into());
     }
     let (Ok(slot @ 1..), "slot") = (words[at + 1].text.parse(), &*words[at].key) else {
-        return Err("name one slot, counted from 1, as in “slot 2”. Without a slot, an arrow delivers all that wait.".into());
+        return Err(t!(
+            "name one slot, counted from 1, as in “slot 2”. Without a slot, an arrow delivers all that wait."
+        ).into());
     };
     let has_preposition = at > 0 && ["in", "for"].contains(&&*words[at - 1].key);
     words.drain(at - usize::from(has_preposition)..at + 2);
@@ -220,7 +230,9 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
     Ok(match (&keys(&words)[..], claim) {
         (["nothing", "chosen"] | ["chosen", "nothing"], _) => chosen(None),
         (["chosen", _, "in", ..], _) => {
-            return Err("“expect chosen” takes no round. To check one, write “expect A B voted x in round 3”.".into());
+            return Err(t!(
+                "“expect chosen” takes no round. To check one, write “expect A B voted x in round 3”."
+            ).into());
         }
         (["chosen", ..], _) => chosen(Some(value(&words[1..])?)),
         ([_, "chosen"], _) => chosen(Some(value(&words[..1])?)),
@@ -229,14 +241,14 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
             let known = Vec::from_iter(setup.protocol.invariants().iter());
             let names = Vec::from_iter(known.iter().map(|invariant| invariant.name()));
             Expectation::Violation(Some(
-                known[position(&words[1].text, "an invariant", &names)?],
+                known[position(&words[1].text, Term::Invariant, &names)?],
             ))
         }
         (_, Some(at)) => {
             let rest = words.split_off(at + 1);
             Expectation::Acceptors(names(&words, setup)?, acceptor_claim(rest, slot)?)
         }
-        (["log", ..], _) if !setup.protocol.has_log() => return Err(NEEDS_LOG.into()),
+        (["log", ..], _) if !setup.protocol.has_log() => return Err(translate(NEEDS_LOG).into()),
         (["log", ..], _) if slot.is_none() => {
             let is_gap = |word: &Word| ["nothing", "-", "_"].contains(&&*word.key);
             Expectation::Log(
@@ -247,8 +259,9 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
             )
         }
         _ => {
-            let why = "after “expect”, write “chosen X”, “nothing chosen”, “A promised 3”, “A voted X”, “A rejected 3”, \
-                       “log X Y”, “violation agreement” or “no violation”.";
+            let why = t!(
+                "after “expect”, write “chosen X”, “nothing chosen”, “A promised 3”, “A voted X”, “A rejected 3”, “log X Y”, “violation agreement” or “no violation”."
+            );
             return Err(why.into());
         }
     })
@@ -272,7 +285,7 @@ fn acceptor_claim(mut words: Vec<Word>, slot: Option<u32>) -> Checked<Claim> {
             Some(Label::parse(&words[words.len() - 1].text)?)
         }
         _ => {
-            return Err(format!(
+            return Err(t!(
                 "write one ballot after “{verb}”, as in “expect A {verb} 3”, or “nothing”."
             ));
         }
@@ -301,19 +314,19 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
     let Some(at) = subject.iter().position(is_verb) else {
         return match keys(&subject)[..] {
             ["heal"] | ["heal", "all" | "partition"] => Ok(Action::Heal),
-            ["heal", ..] => Err(
+            ["heal", ..] => Err(t!(
                 "“heal” ends the whole partition. To change its sides, write another “partition”."
-                    .into(),
-            ),
+            )
+            .into()),
             _ => Err(unknown_line(&subject)),
         };
     };
     let mut rest = subject.split_off(at);
     let verb = rest.remove(0);
     if subject.is_empty() {
-        return Err(format!(
-            "put the name of a process before {}.",
-            shown(&verb.key)
+        return Err(t!(
+            "put the name of a process before {word}.",
+            word = shown(&verb.key)
         ));
     }
     if let Some(kind) = kind(&verb, setup) {
@@ -321,15 +334,17 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
     }
     let label = take_label(&mut rest)?;
     if take_slot(&mut rest, setup)?.is_some() {
-        return Err("the leader picks the slot, so leave it out here. An arrow can name it, as in “S1 accept slot 2 -> S2”.".into());
+        return Err(t!(
+            "the leader picks the slot, so leave it out here. An arrow can name it, as in “S1 accept slot 2 -> S2”."
+        ).into());
     }
     let value = match (&*verb.key, rest.first()) {
         ("proposes" | "propose", _) => Some(value(&rest)?),
         (_, Some(extra)) => {
-            return Err(format!(
-                "unexpected {} after {}.",
-                shown(&extra.text),
-                shown(&verb.key)
+            return Err(t!(
+                "unexpected {word} after {verb}.",
+                word = shown(&extra.text),
+                verb = shown(&verb.key)
             ));
         }
         ("crashes", _) => return names(&subject, setup).map(Action::Crash),
@@ -339,7 +354,7 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
     let proposer = match &subject[..] {
         [word] if word.key.is_empty() || setup.id_of(&word.text).is_some() => word.text.clone(),
         [word] => name(&word.text, false)?,
-        _ => return Err("a line starts one ballot, so name one proposer.".into()),
+        _ => return Err(t!("a line starts one ballot, so name one proposer.").into()),
     };
     Ok(Action::Start {
         proposer,
@@ -351,9 +366,9 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
 fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Checked<Arrow> {
     let (label, slot) = (take_label(&mut rest)?, take_slot(&mut rest, setup)?);
     if slot.is_some() && ![Kind::Accept, Kind::Accepted, Kind::Tell].contains(&kind) {
-        return Err(format!(
-            "a {} covers all slots, so leave the slot out.",
-            kind.title()
+        return Err(t!(
+            "a {message} covers all slots, so leave the slot out.",
+            message = kind.title()
         ));
     }
     let senders = names_or_all(subject, setup)?;
@@ -361,9 +376,9 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
         let advice = if kind.is_answer() {
             ""
         } else {
-            " A proposer joins with a line such as “P proposes x”."
+            t!("A proposer joins with a line such as “P proposes x”.")
         };
-        process(setup, sender).map_err(|why| why + advice)?;
+        process(setup, sender).map_err(|why| advised(why, advice))?;
     }
     let (mut fault, mut has_replies) = (None, true);
     while let Some(last) = rest.last().filter(|last| setup.id_of(&last.text).is_none()) {
@@ -374,12 +389,14 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
                 2
             }
             ([.., "reply" | "replies", "lost" | "twice"], _) => {
-                return Err("end this line with “no reply”, and give the reply a line such as “A promise -> P lost”.".into());
+                return Err(t!(
+                    "end this line with “no reply”, and give the reply a line such as “A promise -> P lost”."
+                ).into());
             }
             ([.., "lost" | "twice"], Some(_)) => {
-                return Err("a line has either “lost” or “twice”.".into());
+                return Err(t!("a line has either “lost” or “twice”.").into());
             }
-            ([.., "no", _] | [.., "no"], _) => return Err("did you mean “no reply”?".into()),
+            ([.., "no", _] | [.., "no"], _) => return Err(t!("did you mean “no reply”?").into()),
             ([.., key @ ("lost" | "twice")], None) => {
                 fault = Some(if *key == "lost" {
                     Fault::Lost
@@ -421,7 +438,7 @@ fn check_one_group(words: &[Word], follows_comma: bool, fault: &str) -> Checked<
 }
 
 fn two_groups(fault: &str) -> String {
-    format!(
+    t!(
         "“{fault}” applies to all receivers of a line. List them without commas before it, and give any others a line of their own."
     )
 }
@@ -430,8 +447,9 @@ fn after_arrow(words: &[Word], kind: Kind) -> Checked<&[Word]> {
     match keys(words)[..] {
         [ARROW, ..] => Ok(&words[1..]),
         [_, ARROW, ..] => {
-            let why = "the protocol fills in each message. Give the value and the round where the ballot starts, as in \
-                       “P proposes x in round 3”.";
+            let why = t!(
+                "the protocol fills in each message. Give the value and the round where the ballot starts, as in “P proposes x in round 3”."
+            );
             Err(why.into())
         }
         _ => {
@@ -441,7 +459,7 @@ fn after_arrow(words: &[Word], kind: Kind) -> Checked<&[Word]> {
                 ["P", "A B"]
             };
             let kind = kind.name();
-            Err(format!(
+            Err(t!(
                 "an arrow and the receivers must follow “{kind}”, as in “{from} {kind} -> {to}”."
             ))
         }

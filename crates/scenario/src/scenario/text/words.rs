@@ -1,5 +1,7 @@
 //! Splits a line of a text script into words, and quotes values so that they are read back unchanged.
 
+use crate::base::t;
+
 /// A result whose error is a sentence about the current line.
 pub(super) type Checked<T> = Result<T, String>;
 
@@ -161,14 +163,18 @@ pub(super) fn split(mut rest: &str) -> Checked<Vec<Word>> {
             return Ok(without_period(words));
         }
         if words.len() == MAX_WORDS {
-            return Err(format!("the line exceeds the limit of {MAX_WORDS} words."));
+            return Err(t!(
+                "the line exceeds the limit of {limit} words.",
+                limit = MAX_WORDS
+            ));
         }
         let (text, key);
         if let Some(quotes) = QUOTES
             .iter()
             .find(|quotes| rest.starts_with(|it| quotes.contains(it)))
         {
-            (text, rest) = unquote(rest, quotes).ok_or("a closing quotation mark is missing.")?;
+            (text, rest) =
+                unquote(rest, quotes).ok_or(t!("a closing quotation mark is missing."))?;
             key = String::new();
         } else {
             let word;

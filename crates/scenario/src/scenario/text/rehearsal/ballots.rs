@@ -1,10 +1,11 @@
 //! Starts the ballots of a rehearsal, and relates them to the labels that the script gives them.
 
-use crate::base::{Ballot, ProcessId, Round};
+use crate::base::i18n::full_stop;
+use crate::base::{Ballot, ProcessId, Round, t};
 use crate::protocol::{Kind, Rounds};
 use crate::simulation::{Command, Event, Fact};
 
-use super::super::advice::shown;
+use super::super::advice::{advised, shown};
 use super::super::dialect::{Act, Progress, act_in};
 use super::super::label::Label;
 use super::super::words::Checked;
@@ -74,16 +75,16 @@ impl Rehearsal {
         };
         match meant[..] {
             [ballot] => Ok(ballot),
-            [] if all.is_empty() => Err("no ballot has started yet.".into()),
-            [] => Err(format!(
-                "{} is not a ballot so far. Use one of these: {}.",
-                shown(&label.text),
-                list(&all)
+            [] if all.is_empty() => Err(t!("no ballot has started yet.").into()),
+            [] => Err(t!(
+                "{word} is not a ballot so far. Use one of these: {choices}.",
+                word = shown(&label.text),
+                choices = list(&all)
             )),
-            _ => Err(format!(
-                "{} could mean several ballots. Use one of these: {}.",
-                shown(&label.text),
-                list(&meant)
+            _ => Err(t!(
+                "{word} could mean several ballots. Use one of these: {choices}.",
+                word = shown(&label.text),
+                choices = list(&meant)
             )),
         }
     }
@@ -118,10 +119,10 @@ impl Rehearsal {
         let has_value = value.is_some() || self.standing(process).is_some_and(|it| it.has_value);
         match (ongoing, label) {
             (Some(ballot), Some(label)) if !self.denotes(label, ballot) => {
-                return Err(format!(
-                    "{name} keeps ballot {} for all slots. Leave the round out, or start a new ballot first with “{name} retries in round {}”.",
-                    self.names().ballot_text(ballot),
-                    label.text
+                return Err(t!(
+                    "{name} keeps ballot {ballot} for all slots. Leave the round out, or start a new ballot first with “{name} retries in round {round}”.",
+                    ballot = self.names().ballot_text(ballot),
+                    round = label.text
                 ));
             }
             _ if !has_value && !self.setup.protocol.has_log() => {
@@ -131,21 +132,21 @@ impl Rehearsal {
             (None, None) if !has_value => self.pick_round(process, self.above_all())?,
             _ => {}
         }
-        let (verb, command) = match value {
-            Some(value) => (
-                "propose",
-                Command::Propose {
-                    process,
-                    value: value.into(),
-                },
-            ),
-            None => ("retry", Command::Timeout { process }),
+        let command = match value {
+            Some(value) => Command::Propose {
+                process,
+                value: value.into(),
+            },
+            None => Command::Timeout { process },
         };
-        self.apply(command, &|why| format!("{name} cannot {verb}: {why}."))?;
+        self.apply(command, &|reason| match value {
+            Some(_) => t!("{name} cannot propose: {reason}."),
+            None => t!("{name} cannot retry: {reason}."),
+        })?;
         if let Some(value) = value.filter(|_| self.is_repeated(process, ongoing)) {
-            return Err(format!(
-                "{name} already has the command {}, and treats the same text as a retry. Give a new command its own label, or resend an Accept with “twice”.",
-                shown(value)
+            return Err(t!(
+                "{name} already has the command {command}, and treats the same text as a retry. Give a new command its own label, or resend an Accept with “twice”.",
+                command = shown(value)
             ));
         }
         if let Some(ballot) = first_ballot(&self.events).filter(|_| ongoing.is_none()) {
@@ -176,41 +177,45 @@ impl Rehearsal {
     }
 
     fn why_no_retry(&self, process: ProcessId) -> String {
-        let why = match self.standing(process).map(|standing| standing.progress) {
-            _ if self.ballots_of(process).is_empty() => "has not proposed a value yet",
-            Some(Progress::Done) => "knows that a value is chosen",
-            _ => "lost its value in the crash",
-        };
         let name = self.names().name(process);
-        format!(
-            "{name} {why}, so it has nothing to retry. Start a ballot with “{name} proposes …”."
-        )
+        let why = match self.standing(process).map(|standing| standing.progress) {
+            _ if self.ballots_of(process).is_empty() => {
+                t!("{name} has not proposed a value yet, so it has nothing to retry.")
+            }
+            Some(Progress::Done) => {
+                t!("{name} knows that a value is chosen, so it has nothing to retry.")
+            }
+            _ => t!("{name} lost its value in the crash, so it has nothing to retry."),
+        };
+        advised(why, &t!("Start a ballot with “{name} proposes …”."))
     }
 
     fn pick_round(&mut self, process: ProcessId, round: Round) -> Checked<()> {
         let name = self.names().name(process);
         if let Err(why) = self.cluster.check_round(process, round) {
+            let why = full_stop(&format!("{name} {why}"));
             let has_crashed = self
                 .standing(process)
                 .is_some_and(|it| matches!(it.progress, Progress::Idle));
             return Err(match self.ballots_of(process).last() {
                 Some((_, Some(last))) if !last.is_number() => {
-                    format!(
-                        "{name} has already used ballot {}, so its next ballot needs a higher round.",
-                        last.text
+                    t!(
+                        "{name} has already used ballot {ballot}, so its next ballot needs a higher round.",
+                        ballot = last.text
                     )
                 }
-                _ if has_crashed && !self.setup.protocol.has_log() => {
-                    format!("{name} {why}. With “break forgetful-proposer”, a crash erases that.")
-                }
-                _ => format!("{name} {why}."),
+                _ if has_crashed && !self.setup.protocol.has_log() => advised(
+                    why,
+                    t!("With “break forgetful-proposer”, a crash erases that."),
+                ),
+                _ => why,
             });
         }
         let index = self.cluster.ballots_started(process);
         if !self.setup.extensions.rounds.set(process, index, round) {
-            return Err(format!(
-                "at most {} ballots can name their round. Leave it out for the next higher one.",
-                Rounds::CAPACITY
+            return Err(t!(
+                "at most {limit} ballots can name their round. Leave it out for the next higher one.",
+                limit = Rounds::CAPACITY
             ));
         }
         self.cluster.pick_round(process, round);
@@ -252,18 +257,21 @@ impl Rehearsal {
         } else {
             [other, one]
         };
-        let problem = format!(
-            "{} reads as higher than {}, but it would be lower in this run.",
-            reads_higher.text, reads_lower.text
+        let problem = t!(
+            "{ballot} reads as higher than {other}, but it would be lower in this run.",
+            ballot = reads_higher.text,
+            other = reads_lower.text
         );
         let [first, second] = [higher, lower].map(|ballot| self.names().name(ballot.proposer));
-        match lower.round == higher.round {
-            true => format!(
-                "{problem} In a tie of rounds, the proposer that is named later wins, so declare {first} before {second}, as in “proposers {first} {second}”."
+        let advice = match lower.round == higher.round {
+            true => t!(
+                "In a tie of rounds, the proposer that is named later wins, so declare {first} before {second}, as in “proposers {first} {second}”."
             ),
-            false => format!(
-                "{problem} A ballot that is written as a name is above all earlier ones, so start them in order, or write numbers."
-            ),
-        }
+            false => t!(
+                "A ballot that is written as a name is above all earlier ones, so start them in order, or write numbers."
+            )
+            .into(),
+        };
+        advised(problem, &advice)
     }
 }

@@ -4,7 +4,8 @@
 mod ballots;
 mod selection;
 
-use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Roles};
+use crate::base::i18n::full_stop;
+use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Roles, t};
 use crate::protocol::{Any, Kind, ProtocolName};
 use crate::scenario::limits;
 use crate::simulation::{
@@ -107,7 +108,7 @@ impl Rehearsal {
         extensions.is_loopback_off = true;
         extensions.starts_above_promise = setup.protocol == ProtocolName::Paxos;
         extensions.is_textbook = setup.protocol.has_log() || has_partition;
-        let cluster = Cluster::new(&setup).map_err(|why| format!("{why}."))?;
+        let cluster = Cluster::new(&setup).map_err(|why| full_stop(&why))?;
         setup.network = Network {
             hold: true,
             ..Network::with_delay(DELAY, DELAY).unwrap_or_default()
@@ -178,18 +179,16 @@ impl Rehearsal {
                 value.as_deref(),
                 label.as_ref(),
             ),
-            Action::Crash(names) => self.each(names, "crash", |process| Command::Crash {
+            Action::Crash(names) => self.each(names, |process| Command::Crash {
                 process,
                 amnesia: Amnesia::NONE,
             }),
-            Action::Restart(names) => {
-                self.each(names, "restart", |process| Command::Restart { process })
-            }
+            Action::Restart(names) => self.each(names, |process| Command::Restart { process }),
             Action::Partition(sides) => self.partition(sides),
             Action::Heal => {
                 self.unlisted.clear();
                 self.command(Command::Heal { link: None }, &|_| {
-                    "there is no partition to heal.".into()
+                    t!("there is no partition to heal.").into()
                 })
             }
         };
@@ -217,16 +216,14 @@ impl Rehearsal {
         &self.started[usize::from(id.0)]
     }
 
-    fn each(
-        &mut self,
-        names: &[String],
-        verb: &str,
-        command: fn(ProcessId) -> Command,
-    ) -> Checked<()> {
+    fn each(&mut self, names: &[String], command: fn(ProcessId) -> Command) -> Checked<()> {
         for name in names {
             let process = process(&self.setup, name)?;
-            self.command(command(process), &|why| {
-                format!("{name} cannot {verb}: {why}.")
+            let command = command(process);
+            let is_crash = matches!(command, Command::Crash { .. });
+            self.command(command, &|reason| match is_crash {
+                true => t!("{name} cannot crash: {reason}."),
+                false => t!("{name} cannot restart: {reason}."),
             })?;
         }
         Ok(())
@@ -254,14 +251,14 @@ impl Rehearsal {
         }
         self.unlisted = unlisted;
         let why =
-            "this changes nothing. Separate the sides with a bar, as in “partition P A | B C”.";
+            t!("this changes nothing. Separate the sides with a bar, as in “partition P A | B C”.");
         self.command(Command::Partition { groups }, &|_| why.into())
     }
 
     fn needs_side(&self, processes: &ProcessSet) -> String {
-        format!(
-            "the partition does not list {}. Put each process on a side, or on both if it reaches both.",
-            self.names().list(processes)
+        t!(
+            "the partition does not list {who}. Put each process on a side, or on both if it reaches both.",
+            who = self.names().list(processes)
         )
     }
 
@@ -306,9 +303,9 @@ impl Rehearsal {
             .max(self.script.len() + self.duplicates.len())
             > limits::TEXT_MESSAGES
         {
-            return Err(format!(
-                "the run exceeds the limit of {} messages and commands.",
-                limits::TEXT_MESSAGES
+            return Err(t!(
+                "the run exceeds the limit of {limit} messages and commands.",
+                limit = limits::TEXT_MESSAGES
             ));
         }
         Ok(replies)

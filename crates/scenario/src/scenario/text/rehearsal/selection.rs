@@ -1,10 +1,11 @@
 //! Finds the messages that an arrow names, or explains why there are none.
 
-use crate::base::{Ballot, ProcessId, ProcessSet};
+use crate::base::{Ballot, ProcessId, ProcessSet, t};
 use crate::protocol::Kind;
 use crate::simulation::{LossReason, Nth};
 
-use super::super::caption::{in_slot, shortfall};
+use super::super::advice::advised;
+use super::super::caption::{in_slot, promises_so_far};
 use super::super::dialect::Progress;
 use super::super::names::process;
 use super::super::statement::{Arrow, Fault};
@@ -14,6 +15,18 @@ use super::{Fate, Letter, Rehearsal, Selection};
 /// Returns whether messages of this kind belong to their sender's ballot.
 pub(in super::super) fn is_request(kind: Kind) -> bool {
     matches!(kind, Kind::Prepare | Kind::Accept)
+}
+
+/// Says that the message that an arrow names was never sent.
+fn unsent(sender: &str, receiver: &str, message: &str, arrow: &Arrow) -> String {
+    match (arrow.slot, arrow.label.as_ref().map(|label| &label.text)) {
+        (None, None) => t!("{sender} has sent no {message} to {receiver}."),
+        (Some(slot), None) => t!("{sender} has sent no {message} to {receiver} in slot {slot}."),
+        (None, Some(round)) => t!("{sender} has sent no {message} to {receiver} in round {round}."),
+        (Some(slot), Some(round)) => {
+            t!("{sender} has sent no {message} to {receiver} in slot {slot} in round {round}.")
+        }
+    }
 }
 
 impl Rehearsal {
@@ -49,7 +62,7 @@ impl Rehearsal {
         }
         if found.is_empty() {
             let why = first_missing.map(|(from, to)| self.why_missing(from, to, arrow));
-            return Err(why.unwrap_or("no process has proposed a value yet.".into()));
+            return Err(why.unwrap_or(t!("no process has proposed a value yet.").into()));
         }
         found.sort_by_cached_key(|letter| u64::from(letter.envelope.message.slot().unwrap_or(0)));
         let mut selection = Selection::default();
@@ -118,12 +131,12 @@ impl Rehearsal {
 
     fn why_missing(&self, from: ProcessId, to: ProcessId, arrow: &Arrow) -> String {
         let names = self.names();
-        let (sender, receiver, title) = (
+        let (sender, receiver, message) = (
             names.name(from),
             names.name(to),
             names.kind_title(arrow.kind),
         );
-        let title = title + &in_slot(arrow.slot);
+        let message = in_slot(message, arrow.slot);
         let latest = self.ballots_of(from).len();
         let older = (self.letters(from, to, arrow.kind).iter())
             .rfind(|letter| {
@@ -137,9 +150,9 @@ impl Rehearsal {
             })
             .and_then(|letter| letter.envelope.message.ballot());
         let advice = older.map(|ballot| {
-            format!(
-                " For its earlier {title}, add “in round {}”.",
-                self.label_of(ballot).text
+            t!(
+                "For its earlier {message}, add “in round {round}”.",
+                round = self.label_of(ballot).text
             )
         });
         let Some(Fate { line, loss, .. }) = self
@@ -147,50 +160,50 @@ impl Rehearsal {
             .next_back()
             .and_then(|it| it.fate)
         else {
-            return self.why_unsent(from, to, arrow) + &advice.unwrap_or_default();
+            return advised(
+                self.why_unsent(from, to, arrow),
+                &advice.unwrap_or_default(),
+            );
         };
         let what = match loss {
-            None => format!("line {line} has already delivered {sender}’s {title} to {receiver}."),
+            None => t!("line {line} has already delivered {sender}’s {message} to {receiver}."),
             Some(LossReason::ReceiverDown) => {
-                format!("{sender}’s {title} was lost in line {line}, because {receiver} was down.")
+                t!("{sender}’s {message} was lost in line {line}, because {receiver} was down.")
             }
-            Some(_) => format!("{sender}’s {title} to {receiver} was lost in line {line}."),
+            Some(_) => t!("{sender}’s {message} to {receiver} was lost in line {line}."),
         };
-        what + &advice.unwrap_or_else(|| match arrow.kind.is_answer() && loss.is_none() {
-            true => " An arrow delivers the replies too, unless it ends with “no reply”.".into(),
-            false => " To send it again, end the line with “twice”.".into(),
-        })
+        let advice = advice.unwrap_or_else(|| match arrow.kind.is_answer() && loss.is_none() {
+            true => t!("An arrow delivers the replies too, unless it ends with “no reply”.").into(),
+            false => t!("To send it again, end the line with “twice”.").into(),
+        });
+        advised(what, &advice)
     }
 
     fn why_unsent(&self, from: ProcessId, to: ProcessId, arrow: &Arrow) -> String {
         let names = self.names();
-        let (sender, receiver, title) = (
+        let (sender, receiver, message) = (
             names.name(from),
             names.name(to),
             names.kind_title(arrow.kind),
         );
-        let in_round = arrow
-            .label
-            .as_ref()
-            .map(|label| format!(" in round {}", label.text));
-        let unsent = format!(
-            "{sender} has sent no {title} to {receiver}{}{}.",
-            in_slot(arrow.slot),
-            in_round.unwrap_or_default()
-        );
+        let unsent = unsent(&sender, &receiver, &message, arrow);
         if !is_request(arrow.kind) {
-            return unsent + &self.advice_on_reply(from, to, arrow.kind);
+            return advised(unsent, &self.advice_on_reply(from, to, arrow.kind));
         }
         let Some(standing) = self
             .standing(from)
             .filter(|_| !self.ballots_of(from).is_empty())
         else {
-            let election = match self.setup.protocol.has_log() {
-                true => format!(", or with “{sender} retries” if it has no command"),
-                false => String::new(),
+            let name = &sender;
+            let advice = match self.setup.protocol.has_log() {
+                true => t!(
+                    "Start a ballot with “{name} proposes …”, or with “{name} retries” if it has no command."
+                ),
+                false => t!("Start a ballot with “{name} proposes …”."),
             };
-            return format!(
-                "{sender} has not proposed a value, so it has sent no {title}. Start a ballot with “{sender} proposes …”{election}."
+            return advised(
+                t!("{sender} has not proposed a value, so it has sent no {message}."),
+                &advice,
             );
         };
         let is_meant = |ballot| {
@@ -201,7 +214,7 @@ impl Rehearsal {
         };
         match (standing.progress, standing.first_slot) {
             _ if !self.cluster.roles(to).acceptor => {
-                format!("{receiver} is not an acceptor, so it gets no {title}.")
+                t!("{receiver} is not an acceptor, so it gets no {message}.")
             }
             (
                 Progress::Preparing {
@@ -219,18 +232,21 @@ impl Rehearsal {
                     false => self.why_no_quorum(from, ballot, promised_by, refused_by),
                 }
             }
-            _ if arrow.label.is_some() => format!(
-                "{unsent} A ballot gets its round where it starts, as in “P proposes x in round 3”."
+            _ if arrow.label.is_some() => advised(
+                unsent,
+                t!("A ballot gets its round where it starts, as in “P proposes x in round 3”."),
             ),
-            (Progress::Idle, _) => format!(
-                "{sender} crashed before it sent this {title}. Start a new ballot with “{sender} proposes …”."
+            (Progress::Idle, _) => t!(
+                "{sender} crashed before it sent this {message}. Start a new ballot with “{sender} proposes …”."
             ),
-            (_, Some(first)) if arrow.slot.is_some_and(|slot| slot < first) => {
-                format!("{unsent} It knew that slot to be chosen when its ballot started.")
-            }
-            _ => {
-                format!("{unsent} A leader uses the next free slot for each “{sender} proposes …”.")
-            }
+            (_, Some(first)) if arrow.slot.is_some_and(|slot| slot < first) => advised(
+                unsent,
+                t!("It knew that slot to be chosen when its ballot started."),
+            ),
+            _ => advised(
+                unsent,
+                &t!("A leader uses the next free slot for each “{sender} proposes …”."),
+            ),
         }
     }
 
@@ -245,9 +261,11 @@ impl Rehearsal {
         };
         match [Kind::Nack, Kind::Promise, Kind::Accepted].into_iter().find(is_delayed) {
             _ if wanted == Kind::Ask => {
-                " A server asks the leader once an Accept shows it a chosen slot whose votes it has not received.".into()
+                t!(
+                    "A server asks the leader once an Accept shows it a chosen slot whose votes it has not received."
+                ).into()
             }
-            Some(kind) => format!(" Its delayed reply is “{}”.", kind.name()),
+            Some(kind) => t!("Its delayed reply is “{keyword}”.", keyword = kind.name()),
             None => String::new(),
         }
     }
@@ -260,20 +278,19 @@ impl Rehearsal {
         refused_by: &ProcessSet,
     ) -> String {
         let names = self.names();
-        let promises = shortfall(
-            "promise",
-            self.cluster.quorums().promises().count(promised_by),
+        let counted = self.cluster.quorums().promises().count(promised_by);
+        let why = t!(
+            "{clause}, so it has sent no Accept.",
+            clause = promises_so_far(&names.name(proposer), counted)
         );
-        let why = format!(
-            "{} {promises}, so it has sent no Accept.",
-            names.name(proposer)
-        );
-        let (rejecters, ballot) = (names.list(refused_by), names.ballot_text(ballot));
-        match refused_by.is_empty() {
-            true => why,
-            false => {
-                format!("{why} {rejecters} rejected {ballot}, having promised a higher ballot.")
-            }
+        let (who, ballot) = (names.list(refused_by), names.ballot_text(ballot));
+        match refused_by.len() {
+            0 => why,
+            count => advised(
+                why,
+                &t!("{who} rejected {ballot}, having promised a higher ballot."
+                    | "{who} rejected {ballot}, having promised a higher ballot."),
+            ),
         }
     }
 
@@ -284,18 +301,16 @@ impl Rehearsal {
 
     fn why_phase_1_again(&self, proposer: ProcessId) -> String {
         let name = self.names().name(proposer);
-        let again = format!(
-            "{name}’s new ballot has no promises yet, so it needs its own “{name} prepare”."
-        );
-        match self.setup.protocol.has_log() {
-            true => {
-                again
-                    + " A leader starts a new ballot after a crash, and once it has heard of a higher one."
-            }
-            false => {
-                again
-                    + " This script decides one value. For several commands, put “protocol multi-paxos” at the top."
-            }
-        }
+        let again =
+            t!("{name}’s new ballot has no promises yet, so it needs its own “{name} prepare”.");
+        let advice = match self.setup.protocol.has_log() {
+            true => t!(
+                "A leader starts a new ballot after a crash, and once it has heard of a higher one."
+            ),
+            false => t!(
+                "This script decides one value. For several commands, put “protocol multi-paxos” at the top."
+            ),
+        };
+        advised(again, advice)
     }
 }

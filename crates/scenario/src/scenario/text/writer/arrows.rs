@@ -1,6 +1,6 @@
 //! Writes a run's deliveries and losses as arrows.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Envelope, Fact, LossReason, Nth};
 
 use super::super::statement::{Action, Arrow, Fault};
@@ -101,7 +101,10 @@ impl Writer<'_> {
         let [answered, unanswered] =
             [answered, unanswered].map(|all| Vec::from_iter(all.iter().map(|it| it.0.clone())));
         if self.arrows(&answered, Manner::WithReplies)? != implied {
-            return Err("a duplicate whose replies differ from its original’s".into());
+            return Err(
+                t!("text cannot express" @ "a duplicate whose replies differ from its original’s")
+                    .into(),
+            );
         }
         self.arrows(&unanswered, Manner::WithoutReplies)?;
         if self.run.setup.protocol.has_log() {
@@ -152,7 +155,11 @@ impl Writer<'_> {
         match messages.len() {
             // A duplicate that never arrives changes nothing.
             1 if manner == Manner::Lost => Ok(0),
-            1 => Err("a message that overtakes a different one of the same kind and round".into()),
+            1 => Err(t!(
+                "text cannot express"
+                    @ "a message that overtakes a different one of the same kind and round"
+            )
+            .into()),
             _ => messages
                 .chunk_by(shares_line)
                 .map(|part| self.arrows(part, manner))

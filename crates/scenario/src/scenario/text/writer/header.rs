@@ -1,6 +1,6 @@
 //! Writes the lines that describe a run's cluster.
 
-use crate::base::{ProcessId, Roles};
+use crate::base::{ProcessId, Roles, t};
 use crate::protocol::ProtocolName;
 use crate::scenario::limits;
 use crate::simulation::{Fact, PrepareTo, Setup};
@@ -17,27 +17,39 @@ pub(super) fn cluster(run: &Transcript) -> Written<Setup> {
     let obstacles = [
         (
             setup.protocol == ProtocolName::FirstVote,
-            "a protocol other than Paxos and Multi-Paxos",
+            t!("text cannot express" @ "a protocol other than Paxos and Multi-Paxos"),
         ),
         (
             setup.processes.iter().any(|spec| spec.roles.client),
-            "clients",
+            t!("text cannot express" @ "clients"),
         ),
-        (setup.heartbeat.is_some(), "heartbeats"),
-        (setup.extensions.window.is_some(), "membership changes"),
+        (
+            setup.heartbeat.is_some(),
+            t!("text cannot express" @ "heartbeats"),
+        ),
+        (
+            setup.extensions.window.is_some(),
+            t!("text cannot express" @ "membership changes"),
+        ),
         (
             setup.processes.len() > limits::TEXT_PROCESSES,
-            "a cluster of this size",
+            t!("text cannot express" @ "a cluster of this size"),
         ),
-        (!setup.uneven.is_none(), "weighted or custom quorums"),
+        (
+            !setup.uneven.is_none(),
+            t!("text cannot express" @ "weighted or custom quorums"),
+        ),
         (
             setup.prepare_to != PrepareTo::All,
-            "a Prepare that is sent only to a majority",
+            t!("text cannot express" @ "a Prepare that is sent only to a majority"),
         ),
-        (!setup.nack, "acceptors that reject without a Nack"),
+        (
+            !setup.nack,
+            t!("text cannot express" @ "acceptors that reject without a Nack"),
+        ),
         (
             variant.is_some(),
-            &format!("the variant “{}”", variant.map_or("", |rule| rule.label())),
+            &t!("text cannot express" @ "the variant “{rule}”", rule = variant.map_or("", |rule| rule.label())),
         ),
     ];
     if let Some((_, what)) = obstacles.iter().find(|(applies, _)| *applies) {
@@ -49,7 +61,10 @@ pub(super) fn cluster(run: &Transcript) -> Written<Setup> {
     });
     let first = erased.next().unwrap_or(setup.amnesia());
     if erased.any(|lost| lost != first) {
-        return Err("crashes that erase a disk beside ones that do not, because “break amnesia” applies to every crash".into());
+        return Err(t!(
+            "text cannot express"
+                @ "crashes that erase a disk beside ones that do not, because “break amnesia” applies to every crash"
+        ).into());
     }
     if first != setup.amnesia() {
         let with = |rule| {
@@ -62,7 +77,7 @@ pub(super) fn cluster(run: &Transcript) -> Written<Setup> {
             .mutations()
             .into_iter()
             .find_map(with)
-            .ok_or("this kind of disk loss")?;
+            .ok_or(t!("text cannot express" @ "this kind of disk loss"))?;
     }
     Ok(setup)
 }

@@ -9,9 +9,10 @@ mod pending;
 mod source;
 mod transcript;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::clients::chosen_log;
 use crate::protocol::Invariant;
+use crate::scenario::wording::without_full_stop;
 use crate::simulation::{Fact, Setup, as_read};
 
 use super::dialect::act_in;
@@ -71,7 +72,7 @@ impl Transcript<'_> {
         }
         writer.add_leftover(script, leftover);
         if writer.lines.iter().any(|line| line.contains(['\n', '\r'])) {
-            return Err("a value with a line break".into());
+            return Err(t!("text cannot express" @ "a value with a line break").into());
         }
         Ok(writer.lines.join("\n") + "\n")
     }
@@ -178,7 +179,9 @@ impl Writer<'_> {
             label,
         })?;
         match is_new && first_ballot(&performed.events) != ballot {
-            true => Err("a ballot whose round depends on timing".into()),
+            true => {
+                Err(t!("text cannot express" @ "a ballot whose round depends on timing").into())
+            }
             false => Ok(()),
         }
     }
@@ -187,8 +190,10 @@ impl Writer<'_> {
     fn perform(&mut self, action: &Action) -> Written<Performance> {
         let line = line_of(action);
         let performance = self.rehearsal.perform(self.lines.len() + 1, action);
-        let performance =
-            performance.map_err(|why| format!("“{line}” here: {}", why.trim_end_matches('.')))?;
+        let performance = performance.map_err(|why| {
+            let reason = without_full_stop(&why);
+            t!("text cannot express" @ "“{line}” here: {reason}")
+        })?;
         self.actions.push((self.lines.len(), gist(action)));
         self.lines.push(line);
         Ok(performance)
