@@ -1,6 +1,6 @@
 //! Gathers the advice that applies to every protocol. The build adds what blocks a run.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Command, Names};
 use crate::view::address::Controls;
 
@@ -32,7 +32,7 @@ impl Page {
             return advice;
         }
         // `offer` skips this button unless a network link is cut.
-        advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
+        advice.offer(cluster, t!("Heal").into(), Command::Heal { link: None });
         // More advice would compete with the notes, or give away the solution of a challenge.
         if notes_apply || self.challenge.is_some() || run.source().is_some() {
             return advice;
@@ -56,11 +56,11 @@ impl Page {
                     let replace = Action::Cluster(ClusterAction::Replace(process));
                     advice
                         .moves
-                        .push((format!("Replace {}", names.name(process)), replace));
+                        .push((t!("Replace {name}", name = names.name(process)), replace));
                 }
                 continue;
             }
-            let label = format!("Bring {} back", names.name(process));
+            let label = t!("Bring {name} back", name = names.name(process));
             advice.offer(cluster, label, Command::Restart { process });
         }
     }

@@ -4,8 +4,11 @@
 //! here.
 
 use crate::Active;
+use crate::base::i18n::{add_sentence, full_stop};
+use crate::base::tp;
 use crate::history::Position;
 use crate::protocol::{Milestone, Protocol as _};
+use crate::scenario::wording::as_sentences;
 use crate::simulation::{Event, Fact, Names, Phrase};
 
 use super::{Mode, Page};
@@ -39,10 +42,8 @@ impl Page {
             _ => 4,
         };
         let main = run.events().iter().skip(run.last_step()).min_by_key(rank)?;
-        Some(
-            sentence(&Names::new(&run.scenario().setup, run.cluster()), run, main)
-                .and(Phrase(vec![".".into()])),
-        )
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        Some(tp!("{sentence}.", sentence = sentence(&names, run, main)))
     }
 
     pub(super) fn moment(&self) -> Moment {
@@ -110,19 +111,16 @@ impl Page {
             let announced: Vec<&Event> = latest
                 .take(if has_advanced { MAX_SENTENCES } else { 1 })
                 .collect();
-            let sentences = announced.iter().rev().map(|event| {
-                format!(
-                    "{}. ",
-                    sentence(&names, run, event)
-                        .to_string()
-                        .trim_end_matches('.')
-                )
-            });
-            let sentences: String = sentences.collect();
-            match has_advanced {
-                true => sentences,
-                false => format!("{}. {sentences}", run.cluster().moment(now.cursor.time)),
-            }
+            let mut text = match has_advanced {
+                true => String::new(),
+                false => full_stop(&run.cluster().moment(now.cursor.time)),
+            };
+            let mut rows = announced
+                .iter()
+                .rev()
+                .map(|event| sentence(&names, run, event));
+            add_sentence(&mut text, &as_sentences(&mut rows));
+            text
         };
         if !text.trim().is_empty() {
             self.feedback.live_region = text.into();

@@ -2,6 +2,7 @@
 //!
 //! A session is all of the user's runs. A run's `work` is the cost of replaying it, in events.
 
+use crate::base::t;
 use crate::history::{Run, Session};
 use crate::scenario::limits;
 
@@ -20,9 +21,9 @@ impl Page {
                 Some(limit) => format!(
                     "Paused: the program has more than {limit} messages in flight. Look for handlers that keep answering each other."
                 ),
-                None => format!(
-                    "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
-                    limits::KEPT_EVENTS
+                None => t!(
+                    "Paused: the session has {limit} events, the most that can be saved. Delete a branch or restart to continue.",
+                    limit = limits::KEPT_EVENTS
                 ),
             };
             self.notify(text, true);

@@ -1,6 +1,7 @@
 //! Chaos mode: whenever playback runs past the recorded end of a run, the page injects random faults as if the user had
 //! given those commands.
 
+use crate::base::t;
 use crate::history::Run;
 use crate::simulation::Millis;
 
@@ -10,11 +11,10 @@ use super::{Build, Mode, NoticeAction, Page};
 /// Describes the first invariant that is violated, if any.
 pub(super) fn violation(run: &Run) -> Option<String> {
     let (_, at) = Page::violation(run)?;
-    let at = at.map(|at| format!(" at {}", run.cluster().moment(at)));
-    Some(format!(
-        "an invariant was violated{}",
-        at.unwrap_or_default()
-    ))
+    Some(match at.map(|at| run.cluster().moment(at)) {
+        Some(moment) => t!("an invariant was violated at {moment}"),
+        None => t!("an invariant was violated").into(),
+    })
 }
 
 /// Runs until the time `at`, and injects a random fault if one is possible.
@@ -72,9 +72,11 @@ impl Page {
         };
         let why = match () {
             () if !on => return self.sandbox.chaos = None,
-            () if self.is_manual() => "in manual delivery you inject every fault yourself",
-            () if is_empty => "there is nothing to break yet; add an acceptor or a server first",
-            () if is_violated => "an invariant is already violated; rewind or restart first",
+            () if self.is_manual() => t!("in manual delivery you inject every fault yourself"),
+            () if is_empty => {
+                t!("there is nothing to break yet; add an acceptor or a server first")
+            }
+            () if is_violated => t!("an invariant is already violated; rewind or restart first"),
             () => {
                 self.sandbox.chaos = Some(id);
                 self.time.mode = Mode::Playing;
@@ -92,10 +94,10 @@ impl Page {
             self.has_chaos(session.run())
                 .then(|| violation(session.run()))
         };
-        if let Some(found) = found.flatten() {
+        if let Some(reason) = found.flatten() {
             self.sandbox.chaos = None;
             self.notify(
-                format!("Chaos stopped: {found}. Rewind to see how it happened."),
+                t!("Chaos stopped: {reason}. Rewind to see how it happened."),
                 false,
             );
         }

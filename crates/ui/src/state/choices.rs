@@ -3,7 +3,7 @@
 //! The *stage* is the picture of the cluster. A *card* is the popover of an item on it. A *note* is a text attached to
 //! a moment of a run.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, mark};
 use crate::history::{BranchId, RunId};
 use crate::simulation::MessageId;
 
@@ -154,10 +154,10 @@ pub enum Experiment {
 impl Experiment {
     /// All experiments, with the labels of their buttons.
     pub const ALL: [(Self, &str); 5] = [
-        (Self::CrashLeader, "Crash the leader"),
-        (Self::IsolateLeader, "Isolate the leader"),
-        (Self::LeaveGap, "Leave a gap"),
-        (Self::ReplaceServer, "Replace a server"),
-        (Self::StaleRead, "Get a stale read"),
+        (Self::CrashLeader, mark!("Crash the leader")),
+        (Self::IsolateLeader, mark!("Isolate the leader")),
+        (Self::LeaveGap, mark!("Leave a gap")),
+        (Self::ReplaceServer, mark!("Replace a server")),
+        (Self::StaleRead, mark!("Get a stale read")),
     ];
 }

@@ -3,7 +3,7 @@
 //! A *card* is the popover of the selected process, message or network link. In *manual delivery*, no message arrives
 //! until the user delivers it.
 
-use crate::base::{Amnesia, ProcessId};
+use crate::base::{Amnesia, ProcessId, t};
 use crate::history::Run;
 use crate::simulation::{Command, Refusal, Uneven, refusal};
 
@@ -29,7 +29,7 @@ impl Page {
             ClusterAction::Do(command) => self.do_command(command),
             ClusterAction::DoForHost(command) => self.run_to_command().apply(command),
             ClusterAction::Move(id, place) => {
-                self.rearrange("move", &|run| run.move_process(id, place))
+                self.rearrange(t!("undo" @ "move"), &|run| run.move_process(id, place))
             }
             // The small build for embeds, which has no tools, supports only the actions above.
             _ if !has_tools() => {}
@@ -45,24 +45,28 @@ impl Page {
                 self.begin_renamed(id, name.trim())
             }
             ClusterAction::Rename(..) if self.source().is_some() => self.reduce_notice(
-                NoticeAction::Explain("this run is written as text, so change the name there"),
+                NoticeAction::Explain(t!("this run is written as text, so change the name there")),
             ),
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
             ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),
             ClusterAction::SetQuorums(phase1, phase2) => {
                 let why = match self.scenario().setup.protocol.has_ballots() {
-                    true => format!("Quorums of {phase1} for promises and {phase2} for votes."),
-                    false => format!("Quorums of {phase2}."),
+                    true => t!(
+                        "Quorums of {promises} for promises and {votes} for votes.",
+                        promises = phase1,
+                        votes = phase2
+                    ),
+                    false => t!("Quorums of {votes}.", votes = phase2),
                 };
                 self.set_quorums(Some(phase1), Some(phase2), Uneven::default(), why);
             }
             ClusterAction::SetCustomQuorums(phase1, phase2, uneven) => {
-                self.set_quorums(phase1, phase2, uneven, "Custom quorums.".into());
+                self.set_quorums(phase1, phase2, uneven, t!("Custom quorums.").into());
             }
             ClusterAction::SetChaos(on) => self.set_chaos(on),
             ClusterAction::Tidy => {
-                self.rearrange("tidy up", &Run::tidy);
-                self.feedback.live_region = "Rearranged.".into();
+                self.rearrange(t!("undo" @ "tidy up"), &Run::tidy);
+                self.feedback.live_region = t!("Rearranged.").into();
             }
         }
     }
@@ -108,7 +112,7 @@ impl Page {
         let had_messages_in_flight = self.has_messages_in_flight();
         self.run_to_command().apply(command);
         // If the command has needed a new run, one Undo returns to the old one.
-        self.record_switch("pick another round", left);
+        self.record_switch(t!("undo" @ "pick another round"), left);
         // In manual delivery, the user's action stops automatic playback.
         if is_manual {
             self.pause();

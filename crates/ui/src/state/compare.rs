@@ -7,6 +7,8 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use crate::base::i18n::{full_stop, sentences};
+use crate::base::t;
 use crate::compare::{Comparison, Side, Standing};
 use crate::history::{Branch, Run, Session};
 use crate::scenario::About;
@@ -44,8 +46,8 @@ pub fn branch_name(session: &Session, run: &Run, branch: &Branch) -> String {
         .number_of(run.id())
         .filter(|_| session.runs().len() > 1);
     match (number, run.branches().len()) {
-        (Some(number), 1) => format!("Run {number}"),
-        (Some(number), _) => format!("Run {number}, {}", of_branch(branch)),
+        (Some(number), 1) => t!("Run {number}"),
+        (Some(number), _) => t!("Run {number}, {branch}", branch = of_branch(branch)),
         (None, _) => of_branch(branch),
     }
 }
@@ -57,7 +59,7 @@ fn side(session: &Session, (run, branch): BranchRef) -> Option<Side> {
     let name = branch_name(session, &run, run.branch());
     let title = match session.runs().len() {
         1 => String::new(),
-        _ => run.scenario().title.clone(),
+        _ => run.scenario().shown_title().into(),
     };
     Some(Side::new(run, name, title))
 }
@@ -353,10 +355,16 @@ impl Page {
             .sides
             .iter()
             .zip(side_by_side.standings());
-        let says = sides.map(|(side, standing)| format!(" {}: {}", side.name, standing.says));
+        let says = sides.map(|(side, standing)| {
+            t!(
+                "{side}: {outcome}",
+                side = side.name,
+                outcome = standing.says
+            )
+        });
         let time = Millis(side_by_side.instant.get() as u64);
         let time = side_by_side.comparison.moment(time);
-        self.feedback.live_region = format!("{time}.{}", says.collect::<String>()).into();
+        self.feedback.live_region = sentences([full_stop(&time)].into_iter().chain(says)).into();
     }
 
     /// Leaves Compare and shows one side's run at the same moment. The run is added to the session if it is not there

@@ -1,5 +1,7 @@
 //! The order of the course, which is the sequence of built-in lessons: what follows a lesson or a challenge (a `Goal`).
 
+use crate::base::i18n::sentences;
+use crate::base::t;
 use crate::goals::{GOALS, Goal};
 use crate::history::Run;
 use crate::scenario::guide::Guide;
@@ -57,14 +59,18 @@ impl CoursePosition {
 
     /// Returns the question that the next lesson answers.
     pub fn question(self) -> Option<&'static str> {
-        self.next().map(|next| COURSE[next].question)
+        self.next().map(|next| COURSE[next].shown_question())
     }
 
     /// Returns the label of the button that leads to the next lesson, or to the list of scenarios.
     pub fn next_label(self) -> String {
         match self.next() {
-            Some(next) => format!("Lesson {} of {} →", next + 1, COURSE.len()),
-            None => "All scenarios →".to_owned(),
+            Some(next) => t!(
+                "Lesson {number} of {count} →",
+                number = next + 1,
+                count = COURSE.len()
+            ),
+            None => t!("All scenarios →").to_owned(),
         }
     }
 
@@ -85,14 +91,15 @@ impl CoursePosition {
     /// lesson's last caption, which suggests an experiment that an audience cannot try.
     pub fn closing(self) -> Option<String> {
         let seen = self.seen()?;
-        Some(match self.question() {
-            Some(next) => format!("{seen} Next: {next}"),
-            None => format!("{seen} That was the last lesson."),
-        })
+        let next = match self.question() {
+            Some(question) => t!("Next: {question}"),
+            None => t!("That was the last lesson.").into(),
+        };
+        Some(sentences([seen.into(), next]))
     }
 
     /// Returns what the lesson showed, in a sentence.
     pub fn seen(self) -> Option<&'static str> {
-        self.lesson.map(|lesson| COURSE[lesson].seen)
+        self.lesson.map(|lesson| COURSE[lesson].shown_takeaway())
     }
 }

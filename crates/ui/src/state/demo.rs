@@ -1,6 +1,7 @@
 //! The cluster on the front page, in which a click crashes or restarts a process.
 
-use crate::base::ProcessId;
+use crate::base::i18n::sentences;
+use crate::base::{ProcessId, t};
 use crate::scenario::{Place, Scenario, first};
 use crate::simulation::{Command, DelayRange, Fact, Millis, Names, Obstacle};
 use crate::view::address::{Controls, Wanted};
@@ -100,15 +101,20 @@ impl Page {
         let (mut action, mut is_chosen, mut was_chosen) = (String::new(), false, false);
         let mut has_voted = false;
         for event in run.events().iter() {
-            let (process, verb) = match event.fact {
-                Fact::Crashed { process, .. } => (process, "crashed"),
-                Fact::Restarted { process, .. } => (process, "is back"),
+            let (process, is_back) = match event.fact {
+                Fact::Crashed { process, .. } => (process, false),
+                Fact::Restarted { process, .. } => (process, true),
                 ref fact => {
                     is_chosen |= matches!(fact, Fact::Chosen { .. });
                     continue;
                 }
             };
-            (action, was_chosen) = (format!("{} {verb}. ", names.name(process)), is_chosen);
+            let name = names.name(process);
+            action = match is_back {
+                true => t!("{name} is back."),
+                false => t!("{name} crashed."),
+            };
+            was_chosen = is_chosen;
             has_voted = cluster
                 .votes_cast()
                 .iter()
@@ -119,28 +125,28 @@ impl Page {
             && learned.is_none()
             && !self.is_idle()
             && cluster.obstacle().is_none();
-        action
-            + &match (chosen, cluster.obstacle()) {
-                (Some(value), _) if was_chosen && is_retrying => {
-                    format!("“{value}” stays chosen, and a new ballot finds it again.")
-                }
-                (None, _) if is_retrying => {
-                    "The proposer tries again, with a higher ballot.".into()
-                }
-                (Some(value), _) if was_chosen && !has_voted => {
-                    format!("“{value}” stays chosen: a majority has voted for it.")
-                }
-                (Some(value), _) if was_chosen => {
-                    format!("“{value}” stays chosen: votes survive a crash.")
-                }
-                (Some(value), _) => format!("“{value}” is chosen: two of three votes are enough."),
-                (None, Some(Obstacle::TooFewAcceptors { .. })) => {
-                    "Nothing can be chosen until you bring a majority back.".into()
-                }
-                (None, Some(_)) => {
-                    "Nothing can be chosen until you bring the proposer back.".into()
-                }
-                (None, None) => "Nothing is chosen yet, and the run goes on.".into(),
+        let outcome = match (chosen, cluster.obstacle()) {
+            (Some(value), _) if was_chosen && is_retrying => {
+                t!("“{value}” stays chosen, and a new ballot finds it again.")
             }
+            (None, _) if is_retrying => {
+                t!("The proposer tries again, with a higher ballot.").into()
+            }
+            (Some(value), _) if was_chosen && !has_voted => {
+                t!("“{value}” stays chosen: a majority has voted for it.")
+            }
+            (Some(value), _) if was_chosen => {
+                t!("“{value}” stays chosen: votes survive a crash.")
+            }
+            (Some(value), _) => t!("“{value}” is chosen: two of three votes are enough."),
+            (None, Some(Obstacle::TooFewAcceptors { .. })) => {
+                t!("Nothing can be chosen until you bring a majority back.").into()
+            }
+            (None, Some(_)) => {
+                t!("Nothing can be chosen until you bring the proposer back.").into()
+            }
+            (None, None) => t!("Nothing is chosen yet, and the run goes on.").into(),
+        };
+        sentences([action, outcome])
     }
 }

@@ -11,15 +11,17 @@ use std::cell::RefMut;
 use std::ops::Range;
 use std::sync::Arc;
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, mark, t};
 use crate::history::{Run, RunId, Session};
 use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 
 use super::undo_step::{Renaming, Replaced, SavedState, UndoStep, pop_last_possible};
 use super::{Build, HistoryAction, Page};
 
-/// The undo label for opening another run. A switch of runs with this label also switches to the new run's drafts.
-pub(super) const OPEN: &str = "open another run";
+/// The undo label for opening another run. A switch of runs with this label also switches to the new run's drafts, so
+/// it is translated only where it is shown.
+pub(super) const OPEN: &str = mark!("open another run");
 
 impl Page {
     /// Returns a description of what Undo or Redo would change, or `None` if there is nothing to change.
@@ -49,7 +51,9 @@ impl Page {
                 let deleted = self.session.borrow_mut().run_mut().delete(id);
                 match deleted {
                     Ok(()) => self.pause(),
-                    Err(error) => self.notify(format!("Cannot do that: {error}."), true),
+                    Err(error) => {
+                        self.notify(t!("Cannot do that: {reason}.", reason = error), true)
+                    }
                 }
             }
             HistoryAction::ShowRun(run) => {
@@ -322,7 +326,11 @@ impl Page {
     pub(super) fn rename(&mut self, id: ProcessId, name: &str) {
         if let Some(old) = self.set_name(id, name) {
             let show = |name| shorten(name, usize::MAX);
-            let what = format!("{} is renamed to {}", show(&old), show(name));
+            let what = t!(
+                "{old} is renamed to {new}",
+                old = show(&old),
+                new = show(name)
+            );
             let (is, was) = (name.into(), old);
             let run = self.session.borrow().run().id();
             let target = SavedState::Renamed(run, Renaming { id, is, was });
@@ -357,11 +365,11 @@ impl Page {
             }
             Err(_) if taken.is_some() => {
                 let name = shorten(name, NAME_LIMIT);
-                self.notify(format!("Another process is already named “{name}”."), true);
+                self.notify(t!("Another process is already named “{name}”."), true);
                 None
             }
             Err(error) => {
-                self.notify(format!("Invalid name: {error}."), true);
+                self.notify(t!("Invalid name: {reason}.", reason = error), true);
                 None
             }
         }
@@ -379,6 +387,9 @@ fn describe(session: &Session, command: Option<&Command>, stack: &[UndoStep]) ->
     let names = Names::new(&run.scenario().setup, run.cluster());
     match command {
         Some(command) => Some(names.command(command).to_string()),
-        None => top(stack, session).map(|step| step.what.clone()),
+        None => top(stack, session).map(|step| match &*step.what {
+            OPEN => translate(OPEN).into(),
+            what => what.into(),
+        }),
     }
 }

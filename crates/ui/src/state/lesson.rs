@@ -7,6 +7,7 @@
 //! lesson's run is *changed* once a command of the user may have made its notes untrue. An *embed* is this page inside
 //! a frame of another site, the *host page*.
 
+use crate::base::t;
 use crate::history::Run;
 use crate::scenario::About;
 use crate::view::address::Controls;
@@ -308,7 +309,7 @@ impl Page {
         if found {
             self.arrive_at_note(index);
         } else {
-            let text = "The event that this note describes does not happen in this run.";
+            let text = t!("The event that this note describes does not happen in this run.");
             self.notify(text.into(), false);
         }
     }

@@ -9,11 +9,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
 use yew::platform::spawn_local;
 
+use crate::base::mark;
 use crate::scenario::load_library;
 
 /// The error if the download fails.
 pub const NOT_LOADED: &str =
-    "The built-in scenarios could not be downloaded. Check the connection and try again.";
+    mark!("The built-in scenarios could not be downloaded. Check the connection and try again.");
 
 /// How long the server may take to answer, in milliseconds.
 const PATIENCE: u32 = 12_000;

@@ -3,6 +3,7 @@
 //!
 //! The simulator calls this mode `in_hand`. An `Act` is one possible next action.
 
+use crate::base::{mark, t};
 use crate::history::{Run, RunId};
 use crate::scenario::Scenario;
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
@@ -67,19 +68,19 @@ impl Page {
             )
         };
         let Some(manual_run) = manual_run else {
-            let text = "This run is too long to switch to manual delivery. Restart it first.";
+            let text = t!("This run is too long to switch to manual delivery. Restart it first.");
             return self.notify(text.into(), true);
         };
         let manual_run = match manual_run {
             Ok(manual_run) => manual_run,
-            Err(why) => return self.notify(format!("Cannot do that: {why}."), true),
+            Err(why) => return self.notify(t!("Cannot do that: {reason}.", reason = why), true),
         };
-        let what = "Manual delivery is on";
+        let what = t!("Manual delivery is on");
         if fresh {
             let change = Change {
                 why: what.into(),
                 because: "",
-                summary: "You are the network.",
+                summary: mark!("You are the network."),
             };
             self.begin(Scenario::clone(manual_run.scenario()), Some(change));
         } else {
@@ -92,21 +93,21 @@ impl Page {
         self.stage.held_back = None;
         self.pause();
         self.feedback.live_region =
-            "You are the network now: no message arrives until you deliver it.".into();
+            t!("You are the network now: no message arrives until you deliver it.").into();
     }
 
     /// Lets the network deliver by itself again, from the moment shown.
     fn switch_to_timed(&mut self) {
         // If nothing was done in manual delivery, the run that it was copied from continues, with its own timing.
         if self.history.switched_to_manual == Some(self.progress()) {
-            self.reverse_last_edit("Manual delivery is off");
+            self.reverse_last_edit(t!("Manual delivery is off"));
         }
         if self.is_manual() {
             self.end_manual_delivery();
         }
         if !self.is_manual() {
             self.stage.held_back = None;
-            self.feedback.live_region = "Manual delivery is off.".into();
+            self.feedback.live_region = t!("Manual delivery is off.").into();
             // Start playback, so that the user sees the network deliver by itself.
             self.time.mode = Mode::Playing;
         }

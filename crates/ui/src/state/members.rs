@@ -5,7 +5,8 @@
 //! has given a command. The *stage* is the picture of the cluster. A `Place` is a position on it, and a *tidy* cluster
 //! has every process at its default place.
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::history::RunId;
 use crate::scenario::{PLANE_WIDTH, Place, Scenario, built_in, tidy};
 use crate::simulation::{Backoff, Command, Names, Roles, refusal};
@@ -96,14 +97,16 @@ impl Page {
         match offered {
             // The previous run was discarded, because nothing had happened in it. Repeat the offer that it had.
             Some(offer) if !is_saved => {
-                let text = "You can replay your actions from the previous run here.";
+                let text = t!("You can replay your actions from the previous run here.");
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
             _ if is_saved && has_commands => self.offer(Offer::Replay(old)),
             // The old run is discarded, and its script with it, so tell the user.
             _ if !is_saved && loses_script => {
-                let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
+                let text = t!(
+                    "This is your own cluster now, so the rest of the script was removed. Undo brings it back."
+                );
                 self.notify(text.into(), false);
             }
             _ => {}
@@ -199,14 +202,14 @@ impl Page {
             return self.join(roles, place, None);
         }
         let because = if alters_past {
-            "Clients know their servers from the start"
+            t!("Clients know their servers from the start")
         } else {
             self.why_fixed()
         };
         let mut scenario = self.own_cluster_scenario();
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
-        self.begin_edited_cluster(scenario, format!("{name} joins."), because);
+        self.begin_edited_cluster(scenario, t!("{name} joins."), because);
     }
 
     /// Returns whether adding or removing a server is a membership change through the replicated log. Before the run
@@ -219,8 +222,8 @@ impl Page {
     /// Returns why a change of the acceptors needs a new run.
     fn why_fixed(&self) -> &'static str {
         match self.changes_through_log() {
-            true => "Acceptors are fixed within a run",
-            false => self.profile().why_fixed,
+            true => t!("Acceptors are fixed within a run"),
+            false => translate(self.profile().why_fixed),
         }
     }
 
@@ -259,7 +262,7 @@ impl Page {
         }
         drop(run);
         if let Err(error) = joined {
-            self.notify(format!("Cannot do that: {error}."), true);
+            self.notify(t!("Cannot do that: {reason}.", reason = error), true);
         } else if roles.acceptor && was_at_rest && !self.is_manual() {
             self.time.mode = Mode::Playing;
         }
@@ -278,7 +281,7 @@ impl Page {
         };
         let because = match scenario.setup.spec(id).roles.acceptor {
             true => self.why_fixed(),
-            false => "Processes never leave a run",
+            false => t!("Processes never leave a run"),
         };
         let is_tidy = is_tidy(&self.scenario());
         self.sandbox
@@ -290,7 +293,7 @@ impl Page {
             scenario.places = tidy(&scenario.setup.processes);
         }
         self.stage.selected = None;
-        self.begin_edited_cluster(scenario, format!("{name} is removed."), because);
+        self.begin_edited_cluster(scenario, t!("{name} is removed."), because);
     }
 
     /// Changes the roles of a process, in a new run.
@@ -302,10 +305,10 @@ impl Page {
         };
         let because = match scenario.setup.spec(id).roles.acceptor != roles.acceptor {
             true => self.why_fixed(),
-            false => "Roles are fixed within a run",
+            false => t!("Roles are fixed within a run"),
         };
         scenario.set_roles(id, roles);
-        self.begin_edited_cluster(scenario, format!("{name} changes roles."), because);
+        self.begin_edited_cluster(scenario, t!("{name} changes roles."), because);
         self.stage.selected = Some(StageItem::Process(id));
     }
 
@@ -316,10 +319,12 @@ impl Page {
         };
         let mut scenario = self.own_cluster_scenario();
         match scenario.rename(id, name) {
-            Ok(()) => {
-                self.begin_edited_cluster(scenario, format!("{old} is renamed."), self.why_fixed())
-            }
-            Err(error) => self.notify(format!("Invalid name: {error}."), true),
+            Ok(()) => self.begin_edited_cluster(
+                scenario,
+                t!("{name} is renamed.", name = old),
+                self.why_fixed(),
+            ),
+            Err(error) => self.notify(t!("Invalid name: {reason}.", reason = error), true),
         }
     }
 
@@ -342,20 +347,23 @@ impl Page {
             let all = other.given_commands().len();
             let refused = self.run_to_command().repeat(&other);
             let names = Names::new(&other.scenario().setup, other.cluster());
-            let mut report = match refused.len() {
-                0 => format!("Replayed your actions from run {number}"),
-                count => format!("{count} of {all} actions could not be replayed"),
-            };
-            for (index, (given, why)) in refused.iter().enumerate() {
-                if index == MAX_LISTED {
-                    report += "; and more";
-                    break;
-                }
-                let why = why.map_or("the run would be too long", refusal);
-                let what = names.command(&given.command);
-                report += &format!("{} {what} ({why})", if index == 0 { ":" } else { ";" });
+            let mut actions = String::new();
+            for (index, (given, why)) in refused.iter().enumerate().take(MAX_LISTED + 1) {
+                let reason = why.map_or(t!("the run would be too long"), refusal);
+                let next = t!(
+                    "{action} ({reason})",
+                    action = names.command(&given.command)
+                );
+                actions = match index {
+                    0 => next,
+                    MAX_LISTED => t!("{list}; and more", list = actions),
+                    _ => t!("{list}; {next}", list = actions),
+                };
             }
-            report + "."
+            match refused.len() {
+                0 => t!("Replayed your actions from run {number}."),
+                count => t!("{count} of {all} actions could not be replayed: {actions}."),
+            }
         };
         // The replay has proposed the values that were carried over into the input fields, so clear those fields.
         self.drop_proposed_drafts();

@@ -3,6 +3,7 @@
 //! A note is attached to an event. A run's `stops` are the moments of its notes, and the start and end to which the
 //! author has trimmed it. An *embed* is this page inside a frame of another site, the *host page*.
 
+use crate::base::t;
 use crate::history::Run;
 use crate::scenario::{Authoring, EventNote, Narration, Subject, limits};
 
@@ -34,7 +35,7 @@ impl NarrateAction {
 /// Changes what a note points at, and returns the label for Undo.
 fn point(note: &mut EventNote, subject: Option<Subject>, is_about_table: bool) -> String {
     (note.about, note.is_about_table) = (Vec::from_iter(subject), is_about_table);
-    "point a note".into()
+    t!("undo" @ "point a note").into()
 }
 
 impl Page {
@@ -107,7 +108,10 @@ impl Page {
         };
         match action {
             NarrateAction::Add if count >= limits::NOTES => {
-                self.notify(format!("A run can have {} notes.", limits::NOTES), true);
+                self.notify(
+                    t!("A run can have {limit} notes.", limit = limits::NOTES),
+                    true,
+                );
             }
             NarrateAction::SetText(_, text) if self.refuses(text, limits::TEXT) => {}
             NarrateAction::SetHeading(_, text) | NarrateAction::SetTitle(text)
@@ -115,10 +119,10 @@ impl Page {
             NarrateAction::Delete(index) if *index >= count => {}
             _ if action.edited_note() >= Some(count) => {}
             NarrateAction::TrimStart(true) if is_past_end => {
-                self.notify("The start must come before the end.".into(), false);
+                self.notify(t!("The start must come before the end.").into(), false);
             }
             NarrateAction::TrimEnd(true) if is_before_start || here.event.is_none() => {
-                self.notify("The end must come after the start.".into(), false);
+                self.notify(t!("The end must come after the start.").into(), false);
             }
             _ => return false,
         }
@@ -143,16 +147,16 @@ impl Page {
         };
         let inherited = inherited.filter(is_inherited);
         let what = match action {
-            NarrateAction::Edit(_) => "start narrating".into(),
+            NarrateAction::Edit(_) => t!("undo" @ "start narrating").into(),
             // Select the note that is already here, instead of adding a second one.
             NarrateAction::Add if inherited.is_some() => {
                 (self.notes.is_editing, self.notes.selected) = (true, inherited);
-                "start narrating".into()
+                t!("undo" @ "start narrating").into()
             }
             NarrateAction::Add => {
                 (self.notes.is_editing, self.notes.selected) = (true, Some(notes.len()));
                 notes.push(here);
-                "add a note".into()
+                t!("undo" @ "add a note").into()
             }
             NarrateAction::Select(index) => {
                 self.notes.selected = Some(index);
@@ -170,38 +174,38 @@ impl Page {
             }
             NarrateAction::SetText(index, text) => {
                 notes[index].text = text;
-                format!("edit note {}", index + 1)
+                t!("undo" @ "edit note {number}", number = index + 1)
             }
             NarrateAction::SetHeading(index, text) => {
                 notes[index].title = text;
-                format!("edit the heading of note {}", index + 1)
+                t!("undo" @ "edit the heading of note {number}", number = index + 1)
             }
             NarrateAction::Point(index, subject) => point(&mut notes[index], subject, false),
             NarrateAction::PointAtTable(index) => point(&mut notes[index], None, true),
             NarrateAction::Move(index) => {
                 notes[index].event = here.event;
-                "move a note".into()
+                t!("undo" @ "move a note").into()
             }
             NarrateAction::Delete(index) => {
                 notes.remove(index);
                 self.notes.selected = None;
-                "delete a note".into()
+                t!("undo" @ "delete a note").into()
             }
             NarrateAction::SetTitle(title) => {
                 narration.title = title;
-                "edit the title".into()
+                t!("undo" @ "edit the title").into()
             }
             NarrateAction::SetCommentary(is_on) => {
                 narration.notes_only = !is_on;
-                "switch the commentary".into()
+                t!("undo" @ "switch the commentary").into()
             }
             NarrateAction::TrimStart(trims) => {
                 narration.start = here.event.filter(|_| trims);
-                "change the start".into()
+                t!("undo" @ "change the start").into()
             }
             NarrateAction::TrimEnd(trims) => {
                 narration.end = here.event.filter(|_| trims);
-                "change the end".into()
+                t!("undo" @ "change the end").into()
             }
         };
         Some(what)
@@ -211,7 +215,7 @@ impl Page {
     fn refuses(&mut self, text: &str, limit: usize) -> bool {
         let length = text.chars().count();
         if length > limit {
-            let why = format!("That text has {length} characters, but the limit is {limit}.");
+            let why = t!("That text has {length} characters, but the limit is {limit}.");
             self.notify(why, true);
         }
         length > limit

@@ -11,6 +11,8 @@ use std::sync::Arc;
 
 use paxos_scenario::question::matters_to_check;
 
+use crate::base::i18n::{add_sentence, sentences};
+use crate::base::{mark, t};
 use crate::protocol::{AnyMutation, Extensions};
 use crate::scenario::{Authoring, Scenario};
 use crate::simulation::Setup;
@@ -33,7 +35,7 @@ pub(super) struct Change {
 impl Change {
     /// Describes a change of the processes or their roles.
     pub(super) fn of_processes(why: String, because: &'static str) -> Self {
-        let summary = "Your own cluster.";
+        let summary = mark!("Your own cluster.");
         Self {
             why,
             because,
@@ -43,7 +45,7 @@ impl Change {
 
     /// Describes a change of the rules, quorums or settings, after which the same commands run in the same cluster.
     pub(super) fn of_rules(why: String, because: &'static str) -> Self {
-        let summary = "The same cluster with different rules.";
+        let summary = mark!("The same cluster with different rules.");
         Self {
             why,
             because,
@@ -139,12 +141,11 @@ impl Page {
             let new = self.session.borrow().runs().len();
             // Screen readers announce the notice, so clear the live region, which would repeat it.
             self.feedback.live_region = "".into();
-            self.notify(
-                format!(
-                    "{why} {because}, so this is run {new}. Run {old} is saved. Undo returns to it."
-                ),
-                false,
+            let consequence = t!(
+                "{reason}, so this is run {new}. Run {old} is saved. Undo returns to it.",
+                reason = because
             );
+            self.notify(sentences([why, consequence]), false);
         }
         is_saved
     }
@@ -178,7 +179,7 @@ impl Page {
         let table = (edit.is_some() && self.offers_ballots()).then(|| self.shows_ballots());
         let begun = self.put_run(Arc::new(scenario), keep);
         if let Err(error) = begun {
-            self.notify(format!("Cannot do that: {error}."), true);
+            self.notify(t!("Cannot do that: {reason}.", reason = error), true);
             return false;
         }
         self.set_authoring(Authoring {
@@ -266,12 +267,12 @@ impl Page {
     pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
         let mut scenario = self.repeated();
         scenario.setup.set_rule(mutation, broken);
-        let why = format!(
-            "“{}” is {}.",
-            mutation.label(),
-            if broken { "on" } else { "off" }
-        );
-        self.begin_repeated(scenario, why, "Rules are fixed within a run");
+        let rule = mutation.label();
+        let why = match broken {
+            true => t!("“{rule}” is on."),
+            false => t!("“{rule}” is off."),
+        };
+        self.begin_repeated(scenario, why, t!("Rules are fixed within a run"));
     }
 
     /// Repeats the run with other settings for membership changes and leases.
@@ -307,8 +308,12 @@ impl Page {
     }
 
     fn begin_with_settings(&mut self, scenario: Scenario) {
-        let why = "The settings have changed.".into();
-        self.begin_repeated(scenario, why, "They are fixed within a run");
+        let why = t!("The settings have changed.").into();
+        self.begin_repeated(
+            scenario,
+            why,
+            t!("settings" @ "They are fixed within a run"),
+        );
     }
 
     pub(super) fn set_quorums(
@@ -324,10 +329,10 @@ impl Page {
         // Custom quorums would not fit another set of members, so turn membership changes (the `window`) off.
         let (mut extensions, mut why) = (scenario.setup.extensions, why);
         if extensions.window.take().is_some() {
-            why += " Membership changes are now off.";
+            add_sentence(&mut why, t!("Membership changes are now off."));
             scenario.set_extensions(extensions);
         }
-        self.begin_repeated(scenario, why, "Quorums are fixed within a run");
+        self.begin_repeated(scenario, why, t!("Quorums are fixed within a run"));
     }
 
     /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
@@ -366,7 +371,7 @@ impl Page {
         let shows_ballots = self.shows_ballots();
         self.begin_run(
             scenario,
-            (keeps && is_touched).then(|| "restart".into()),
+            (keeps && is_touched).then(|| t!("undo" @ "restart").into()),
             false,
         );
         self.show_ballots(shows_ballots);
@@ -396,9 +401,9 @@ impl Page {
             }
         }
         let change = Change {
-            why: "Removed from the script.".into(),
-            because: "Nothing has happened yet",
-            summary: "With your own script.",
+            why: t!("Removed from the script.").into(),
+            because: t!("Nothing has happened yet"),
+            summary: mark!("With your own script."),
         };
         self.begin(scenario, Some(change));
         true
@@ -417,7 +422,7 @@ impl Page {
             return false;
         }
         let notes_still_apply = scenario.propose_instead(*process, value);
-        scenario.summary = String::from("With your own value.");
+        scenario.summary = String::from(mark!("With your own value."));
         // If the new value invalidates the notes, keep the old run so that they are not lost. A built-in lesson can
         // simply be reopened.
         let keep = !notes_still_apply && self.is_own();

@@ -1,7 +1,8 @@
 //! What the user can do next in manual delivery: start a ballot, in a round of their choice, or deliver messages.
 
 use crate::Active;
-use crate::base::Round;
+use crate::base::i18n::full_stop;
+use crate::base::{Round, t};
 use crate::history::{Position, Run};
 use crate::protocol::Protocol;
 use crate::simulation::{Command, Names};
@@ -120,7 +121,7 @@ impl Page {
         let round = typed
             .map(|text| text.parse().map(Round))
             .transpose()
-            .map_err(|_| "A round is a whole number, such as 3.")?;
+            .map_err(|_| t!("A round is a whole number, such as 3."))?;
         let is_planned = run
             .cluster()
             .planned()
@@ -129,7 +130,9 @@ impl Page {
             .built_in_mut()
             .filter(|_| self.sandbox.round.is_some() || !is_planned)
         {
-            *run = run.with_round(process, round).map_err(|why| why + ".")?;
+            *run = run
+                .with_round(process, round)
+                .map_err(|why| full_stop(&why))?;
         }
         Ok(run)
     }

@@ -2,6 +2,7 @@
 //!
 //! A lesson has its own notes. Any other run is given a *narration*, which describes its key events automatically.
 
+use crate::base::t;
 use crate::scenario::{Narration, built_in};
 
 use super::capacity::{is_full, room};
@@ -69,7 +70,7 @@ impl Page {
         };
         self.pause();
         if !found {
-            self.notify("Nothing is chosen in this run.".into(), false);
+            self.notify(t!("Nothing is chosen in this run.").into(), false);
         }
     }
 }

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
@@ -75,7 +75,7 @@ impl Page {
         page.check_exercise();
         if had_quiz && is_edit && page.session.borrow().run().is_touched() {
             page.notify(
-                "The quiz covers only the unchanged run. Restart for its questions.".into(),
+                t!("The quiz covers only the unchanged run. Restart for its questions.").into(),
                 false,
             );
         }
@@ -296,11 +296,15 @@ impl Page {
         match action {
             NoticeAction::Warn(text) => self.notify(text, true),
             NoticeAction::OtherSessionMoved => {
-                let why = "Another tab had saved a session in this browser. It was moved to Recovered sessions.";
+                let why = t!(
+                    "Another tab had saved a session in this browser. It was moved to Recovered sessions."
+                );
                 self.notify(why.into(), true);
                 self.offer(Offer::OpenOther);
             }
-            NoticeAction::Explain(why) => self.notify(format!("Not possible now: {why}."), false),
+            NoticeAction::Explain(why) => {
+                self.notify(t!("Not possible now: {reason}.", reason = why), false)
+            }
             NoticeAction::Announce(text) => self.feedback.live_region = text.into(),
             NoticeAction::Dismiss(id) => self.feedback.notices.retain(|notice| notice.id != id),
         }

@@ -6,7 +6,8 @@
 
 use std::sync::Arc;
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::history::RunId;
 use crate::scenario::{Place, Scenario, first, limits};
 use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
@@ -171,18 +172,18 @@ impl Page {
         let session = self.session.borrow();
         let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
         if cluster.process(process).is_none() {
-            return Err("That process no longer exists.".into());
+            return Err(t!("That process no longer exists.").into());
         }
         let (value, input) = (self.valid_draft(process)?, self.profile().input);
         let propose = |value| Command::Propose { process, value };
         match cluster.check(&propose(value.into())) {
             // `asked_anew` tags a command that a server would otherwise take for a retry.
             Ok(()) => Ok(propose(cluster.asked_anew(process, &value.into()))),
-            Err(Refusal::EmptyValue) => Err(input.missing.into()),
-            Err(why) => Err(format!(
-                "{} cannot propose: {}.",
-                setup.spec(process).shown(),
-                refusal(why)
+            Err(Refusal::EmptyValue) => Err(translate(input.missing).into()),
+            Err(why) => Err(t!(
+                "{name} cannot propose: {reason}.",
+                name = setup.spec(process).shown(),
+                reason = refusal(why)
             )),
         }
     }
@@ -191,9 +192,9 @@ impl Page {
     fn valid_draft(&self, process: ProcessId) -> Result<&str, String> {
         let value = self.draft(process);
         if value.chars().count() > limits::VALUE {
-            return Err(format!(
-                "A value can have at most {} characters.",
-                limits::VALUE
+            return Err(t!(
+                "A value can have at most {limit} characters.",
+                limit = limits::VALUE
             ));
         }
         if !value.is_empty() {

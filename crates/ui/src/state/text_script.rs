@@ -3,6 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use crate::base::t;
 use crate::scenario::text::{Compiled, EMPTY_NOTE, check_size};
 use crate::scenario::{Authoring, View};
 
@@ -49,7 +50,7 @@ impl Page {
         let text = run.to_its_end().as_text()?;
         check_size(&text)
             .map(|()| text)
-            .map_err(|_| "a run of this length".into())
+            .map_err(|_| t!("text cannot express" @ "a run of this length").into())
     }
 
     /// Returns whether the typed script has an error, and the stage still shows a different version of it.

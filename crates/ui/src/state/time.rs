@@ -4,6 +4,7 @@
 //! *workload*, clients keep sending commands. *Chaos* is the mode that injects random faults. `room` is the replay cost
 //! that the run may reach before the session is too large to save.
 
+use crate::base::t;
 use crate::history::Run;
 use crate::simulation::Millis;
 use crate::view::ticks;
@@ -210,9 +211,9 @@ impl Page {
             let run = session.run();
             (length(run) > before).then_some(run.recorded().len())
         };
-        if let Some(events) = events {
-            let text = format!(
-                "Paused: this run has {events} events, and each one uses memory. Press Play to continue."
+        if let Some(count) = events {
+            let text = t!(
+                "Paused: this run has {count} events, and each one uses memory. Press Play to continue."
             );
             self.notify(text, false);
         }
@@ -252,8 +253,8 @@ impl Page {
         } else if self.is_at_end() {
             self.time.past_end = true;
             self.pause();
-            let until = self.session.borrow().run().scenario().until;
-            let text = format!("The scenario ends here, at {until} ms. Press Play to continue.");
+            let time = self.session.borrow().run().scenario().until;
+            let text = t!("The scenario ends here, at {time} ms. Press Play to continue.");
             self.notify(text, false);
         }
     }

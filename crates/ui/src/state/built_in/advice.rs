@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::state::{Action, Advice, Build, ClusterAction, Page, TimeAction};
 use crate::view::log_status::stranded;
@@ -18,7 +19,7 @@ impl Advice {
             // Append a tag to the value if necessary, so that a server does not take it for a retry of the earlier
             // command.
             let value = cluster.asked_anew(process, value);
-            let label = format!("Have {} propose again", names.name(process));
+            let label = t!("Have {name} propose again", name = names.name(process));
             self.offer(cluster, label, Command::Propose { process, value });
         }
     }
@@ -67,7 +68,7 @@ impl Page {
                 // A stranded server is running but has never been a member, so offer to add it.
                 if let Some(id) = stranded(cluster) {
                     let add = Command::change_server(Some(id), None);
-                    advice.offer(cluster, format!("Add {}", names.name(id)), add);
+                    advice.offer(cluster, t!("Add {name}", name = names.name(id)), add);
                 }
                 self.offer_restarts(cluster, names, &mut advice);
             } else if let Some(value) = cluster.values().last()
@@ -84,31 +85,31 @@ impl Page {
     /// Completes the advice for a run in which nothing is chosen yet.
     fn advise_undecided(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
         let obstacle = advice.obstacle;
-        let add = |what: &str, roles| {
+        let add = |label: &str, roles| {
             (
-                format!("Add {what}"),
+                label.into(),
                 Action::Cluster(ClusterAction::Add(roles, None)),
             )
         };
         let can_add = |roles| self.is_sandbox() && self.profile().offers(roles);
         match obstacle {
-            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => {
-                advice.moves.push(add("an acceptor", Roles::ACCEPTOR))
-            }
-            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => {
-                advice.moves.push(add("a proposer", Roles::PROPOSER))
-            }
+            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => advice
+                .moves
+                .push(add(t!("Add an acceptor"), Roles::ACCEPTOR)),
+            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => advice
+                .moves
+                .push(add(t!("Add a proposer"), Roles::PROPOSER)),
             Some(Obstacle::SplitVote { .. }) => advice
                 .moves
-                .push(("Start over".into(), Action::Time(TimeAction::Restart))),
+                .push((t!("Start over").into(), Action::Time(TimeAction::Restart))),
             None if !self.is_at_rest() => {
                 // Events are still pending. The only possible button so far is Heal, so a button means that the network
                 // is impaired.
                 advice.why = match (self.time.resumes, advice.moves.is_empty()) {
-                    (true, _) => "Paused while you choose; playback resumes afterward.",
+                    (true, _) => t!("Paused while you choose; playback resumes afterward."),
                     (_, true) => "",
-                    _ if reaches_quorum(cluster) => "Some links are cut.",
-                    _ => "No proposer can reach a quorum of running acceptors.",
+                    _ if reaches_quorum(cluster) => t!("Some links are cut."),
+                    _ => t!("No proposer can reach a quorum of running acceptors."),
                 }
                 .into();
                 return advice;
@@ -130,36 +131,41 @@ impl Page {
     fn why_stopped(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) -> String {
         match self.prepared()[..] {
             [] => {}
-            [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
-            _ => return "Press Play to propose the values together.".into(),
+            [id] => {
+                return t!(
+                    "Press Play to propose “{value}”.",
+                    value = shorten(self.draft(id), 24)
+                );
+            }
+            _ => return t!("Press Play to propose the values together.").into(),
         }
         // Blame held messages, except in manual delivery (`is_in_hand`), where every message is held.
         if cluster.held().next().is_some() && !cluster.is_in_hand() {
             advice.offer(
                 cluster,
-                "Release them".into(),
+                t!("Release them").into(),
                 Command::Release { message: None },
             );
-            return "The remaining messages are held.".into();
+            return t!("The remaining messages are held.").into();
         }
         let ids = cluster.processes().map(|(id, _)| id);
         let mut waiting =
             ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
         if let Some(process) = waiting.next().filter(|_| !cluster.values().is_empty()) {
-            let who = names.name(process);
+            let name = names.name(process);
             advice.offer(
                 cluster,
-                format!("Retry {who} now"),
+                t!("Retry {name} now"),
                 Command::Timeout { process },
             );
-            return format!("{who} did not hear from a quorum and has no retry timer.");
+            return t!("{name} did not hear from a quorum and has no retry timer.");
         }
         let Some(value) = cluster.values().last() else {
             // The list of next actions has its own instruction.
-            let prompt = (!cluster.is_in_hand()).then_some(self.profile().input.prompt);
+            let prompt = (!cluster.is_in_hand()).then_some(translate(self.profile().input.prompt));
             return prompt.unwrap_or_default().into();
         };
         advice.offer_proposal(cluster, names, value);
-        "No proposal is in progress.".into()
+        t!("No proposal is in progress.").into()
     }
 }

@@ -3,6 +3,7 @@
 //! An `AnyMutation` names the rule to break. A comparison's `parting` is the point where its runs diverge. An *embed*
 //! is this page inside a frame of another site, the *host page*.
 
+use crate::base::t;
 use crate::compare::Comparison;
 use crate::history::Run;
 use crate::protocol::AnyMutation;
@@ -22,16 +23,16 @@ impl Page {
                     .and_then(|scenario| Run::new(scenario.into()).ok());
                 let Some(example) = example else { return };
                 if let Ok(comparison) = compare(&example) {
-                    let text = format!(
-                        "No broken rule changes your run, so this compares the lesson “{}”.",
-                        example.scenario().title
+                    let text = t!(
+                        "No broken rule changes your run, so this compares the lesson “{title}”.",
+                        title = example.scenario().shown_title()
                     );
                     self.show_comparison(comparison, None);
                     self.notify(text, false);
                 }
             }
             Ok(comparison) => self.show_comparison(comparison, None),
-            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+            Err(error) => self.notify(t!("Cannot compare: {reason}.", reason = error), true),
         }
     }
 
@@ -66,7 +67,7 @@ impl Page {
                 }
                 self.show_comparison(comparison, None);
             }
-            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+            Err(error) => self.notify(t!("Cannot compare: {reason}.", reason = error), true),
         }
     }
 
@@ -85,7 +86,7 @@ impl Page {
         let other = match Run::from_link(other) {
             Ok(other) => other,
             Err(error) => {
-                self.notify(format!("Cannot open this run: {error}."), true);
+                self.notify(t!("Cannot open this run: {reason}.", reason = error), true);
                 return false;
             }
         };

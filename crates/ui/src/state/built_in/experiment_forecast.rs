@@ -1,6 +1,7 @@
 //! Forecasts the result of a one-click experiment, such as crashing the leader, so that playback reaches the result
 //! within ten seconds.
 
+use crate::base::t;
 use crate::history::{Position, Run, RunId};
 use crate::simulation::Millis;
 
@@ -60,7 +61,13 @@ impl ExperimentForecast {
             run: run.id(),
             commands: run.commands_done(),
             intro: plan.intro,
-            result: result.unwrap_or_else(|| format!("After {waited} ms, {}.", plan.otherwise)),
+            result: result.unwrap_or_else(|| {
+                t!(
+                    "After {time} ms, {clause}.",
+                    time = waited,
+                    clause = plan.otherwise
+                )
+            }),
             start,
             end,
         }

@@ -6,7 +6,8 @@
 
 use std::rc::Rc;
 
-use crate::base::{Ballot, ProcessId};
+use crate::base::i18n::translate;
+use crate::base::{Ballot, ProcessId, mark, t};
 use crate::history::Run;
 use crate::protocol::{Invariant, Kind, LeaseTerms};
 use crate::scenario::Scenario;
@@ -30,8 +31,7 @@ const SLOW_CLOCK: u8 = 5;
 /// The plan of an experiment, or the reason that it is not possible.
 type Outcome = Result<Plan, &'static str>;
 
-const NO_LEADER: &str = "this cluster does not elect a leader";
-const NO_ELECTION: &str = "no new leader had been elected";
+const NO_LEADER: &str = mark!("this cluster does not elect a leader");
 
 fn isolate(cluster: &Cluster, process: ProcessId) -> Command {
     let others = cluster.processes().map(|(id, _)| id);
@@ -125,7 +125,7 @@ fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let (old, ballot, start) = (name(run, leader), ballot_of(run, leader), run.cursor().time);
     run.apply(crash(leader));
     Some(Plan {
-        intro: format!(
+        intro: t!(
             "{old} has crashed. Watch the election timers: the first server whose timer runs out asks for promises."
         ),
         result: Box::new(move |run| {
@@ -133,11 +133,11 @@ fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
                 name(run, successor(run, ballot)?),
                 run.cursor().time.since(start),
             );
-            Some(format!(
+            Some(t!(
                 "{wait} ms after {old} crashed, {new} had a quorum of promises and became the leader."
             ))
         }),
-        otherwise: NO_ELECTION,
+        otherwise: t!("no new leader had been elected"),
     })
 }
 
@@ -147,23 +147,21 @@ fn isolate_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let slot = (1..).find(|&slot| run.cluster().chosen_in(slot).is_none())?;
     run.apply(isolate(run.cluster(), leader));
     Some(Plan {
-        intro: format!(
+        intro: t!(
             "{old} was cut off while it led. Watch the others elect a new leader: only the new one gets commands chosen."
         ),
         result: Box::new(move |run| {
             let new = successor(run, ballot)
                 .filter(|&new| !has_commands || has_just_executed(run, new, slot))?;
-            let work = if has_commands {
-                format!(" and chose slot {slot}")
-            } else {
-                String::new()
-            };
             let new = name(run, new);
-            Some(format!(
-                "While {old} was cut off, the majority elected {new}{work} without it."
-            ))
+            Some(match has_commands {
+                true => t!(
+                    "While {old} was cut off, the majority elected {new} and chose slot {slot} without it."
+                ),
+                false => t!("While {old} was cut off, the majority elected {new} without it."),
+            })
         }),
-        otherwise: "the others had not taken over",
+        otherwise: t!("the others had not taken over"),
     })
 }
 
@@ -193,20 +191,20 @@ fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let (next, _) = send_accepts(run, leader, "set z 2")?;
     run.apply(crash(leader));
     Some(Plan {
-        intro: format!(
+        intro: t!(
             "{old} lost its Accepts for slot {gap} and crashed. Watch the log: slot {next} waits until the next leader fills the gap."
         ),
         result: Box::new(move |run| {
             let new = successor(run, ballot).filter(|&new| has_just_executed(run, new, next))?;
             let command = |slot| Some(run.cluster().text(run.cluster().chosen_in(slot)?.value));
-            Some(format!(
-                "{} took over from {old} and filled slot {gap} with “{}”, so “{}” in slot {next} could be executed.",
-                name(run, new),
-                command(gap)?,
-                command(next)?
+            Some(t!(
+                "{new} took over from {old} and filled slot {gap} with “{filler}”, so “{command}” in slot {next} could be executed.",
+                new = name(run, new),
+                filler = command(gap)?,
+                command = command(next)?
             ))
         }),
-        otherwise: "the gap had not been filled",
+        otherwise: t!("the gap had not been filled"),
     })
 }
 
@@ -282,11 +280,11 @@ impl Page {
         }
         let before = self.session.borrow().run().commands_done();
         let outcome = match experiment {
-            Experiment::CrashLeader => self.attempt(crash_leader, NO_LEADER),
-            Experiment::IsolateLeader => self.attempt(isolate_leader, NO_LEADER),
+            Experiment::CrashLeader => self.attempt(crash_leader, translate(NO_LEADER)),
+            Experiment::IsolateLeader => self.attempt(isolate_leader, translate(NO_LEADER)),
             Experiment::LeaveGap => self.attempt(
                 leave_gap,
-                "a gap needs a leader that can fill two slots at once; widen the window in Settings",
+                t!("a gap needs a leader that can fill two slots at once; widen the window in Settings"),
             ),
             Experiment::ReplaceServer => self.replace_any(),
             Experiment::StaleRead => self.stage_stale_read(),
@@ -327,21 +325,20 @@ impl Page {
 
     /// Replaces a follower with a new server, through the replicated log.
     fn replace_any(&mut self) -> Outcome {
-        const FIXED: &str = "no server can be replaced; set a window in Settings";
         if self.scenario().setup.extensions.window.is_none() {
-            return Err(FIXED);
+            return Err(t!("no server can be replaced; set a window in Settings"));
         }
-        let server = self.attempt(replaceable, "no leader can replace a server now")?;
+        let server = self.attempt(replaceable, t!("no leader can replace a server now"))?;
         let before = self.session.borrow().run().commands_done();
         self.replace(server);
         if self.session.borrow().run().commands_done() == before {
-            return Err("this run cannot take another server");
+            return Err(t!("this run cannot take another server"));
         }
         let session = self.session.borrow();
         let (old, cluster) = (name(session.run(), server), session.run().cluster());
         let new = cluster.processes().last().map_or(server, |(id, _)| id);
         Ok(Plan {
-            intro: format!(
+            intro: t!(
                 "Replacing {old} is a command in the log. Watch it get chosen: the new server votes a few slots later, and catches up."
             ),
             result: Box::new(move |run| {
@@ -350,17 +347,20 @@ impl Page {
                 // before.
                 let from = Some(members.from).filter(|_| members.quorums.is_acceptor(new))?;
                 has_just_executed(run, new, from - 1).then(|| {
-                    format!("The change was chosen in the log: {} caught up, and replaced {old} from slot {from} on.", name(run, new))
+                    t!(
+                        "The change was chosen in the log: {new} caught up, and replaced {old} from slot {from} on.",
+                        new = name(run, new)
+                    )
                 })
             }),
-            otherwise: "the new server had not caught up",
+            otherwise: t!("the new server had not caught up"),
         })
     }
 
     /// Sets up the stale-read experiment. The lease settings cannot change within a run, so this starts a new run.
     fn stage_stale_read(&mut self) -> Outcome {
         let mut scenario = self.own_cluster_scenario();
-        let heartbeat = scenario.setup.heartbeat.ok_or(NO_LEADER)?.0 as u32;
+        let heartbeat = scenario.setup.heartbeat.ok_or(translate(NO_LEADER))?.0 as u32;
         let duration = heartbeat.saturating_mul(LEASE_HEARTBEATS);
         let mut extensions = scenario.setup.extensions;
         let clock_error = duration / 10;
@@ -371,30 +371,33 @@ impl Page {
         scenario.set_extensions(extensions);
         scenario.setup.workload.get_or_insert(Millis(40));
         scenario.script = stale_read_script(&scenario, lease.duration.into())
-            .ok_or("no stale read was found; this needs a client, three servers and a lease that outlasts a heartbeat")?;
+            .ok_or(t!("no stale read was found; this needs a client, three servers and a lease that outlasts a heartbeat"))?;
         let [(start, Command::Clock { process, .. }), .., (end, _)] = scenario.script[..] else {
-            return Err(NO_LEADER);
+            return Err(translate(NO_LEADER));
         };
         scenario.until = end.after(Millis(lease.duration.into()));
-        let why = "The stale read needs a lease and a script.".into();
+        let why = t!("The stale read needs a lease and a script.").into();
         self.begin(
             scenario,
-            Some(Change::of_rules(why, "They are fixed within a run")),
+            Some(Change::of_rules(
+                why,
+                t!("settings" @ "They are fixed within a run"),
+            )),
         );
         self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);
         let old = name(self.session.borrow().run(), process);
         Ok(Plan {
-            intro: format!(
+            intro: t!(
                 "In this new run, {old} holds a lease, is cut off, and has a clock that is far too slow. Watch a new leader change x; at {end} ms, {old} answers a read with the old value."
             ),
             result: Box::new(move |run| {
                 run.cluster().failure(Invariant::FreshReads)?;
-                Some(format!(
+                Some(t!(
                     "{old} answered a read with an old value of x: by its slow clock, its lease had not yet expired."
                 ))
             }),
-            otherwise: "no read had been stale",
+            otherwise: t!("no read had been stale"),
         })
     }
 }

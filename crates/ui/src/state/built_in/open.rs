@@ -9,9 +9,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use crate::base::i18n::{full_stop, sentences};
+use crate::base::t;
 use crate::goals::{GOALS, StartedGoal};
 use crate::history::{Run, Session};
 use crate::scenario::sniff::is_text_script;
+use crate::scenario::wording::without_full_stop;
 use crate::scenario::{Authoring, LIVE, Scenario, built_in, limits};
 use crate::state::TimeAction;
 use crate::view::address::{BETWEEN, Wanted};
@@ -53,7 +56,9 @@ impl Page {
         }
         // The page is in a frame, although its URL does not ask for an embed. It has no storage then, so tell the user.
         if wanted.framed {
-            let text = "The playground saves and restores nothing inside another page. Open it in its own tab to use your session.";
+            let text = t!(
+                "The playground saves and restores nothing inside another page. Open it in its own tab to use your session."
+            );
             page.notify(text.into(), false);
         }
         // Whether the link could be opened, or `None` if there is no link.
@@ -172,7 +177,7 @@ impl Page {
             Ok(session) => {
                 self.session = Rc::new(RefCell::new(session));
                 self.on_run_switched();
-                self.notify("Restored your last session.".into(), false);
+                self.notify(t!("Restored your last session.").into(), false);
                 self.offer(Offer::StartFresh);
             }
             Err(why) => {
@@ -201,7 +206,7 @@ impl Page {
         if let Some(run) =
             noted.filter(|_| self.challenge.is_none() && self.side_by_side().is_none())
         {
-            self.notify("You have saved notes on this scenario.".into(), false);
+            self.notify(t!("You have saved notes on this scenario.").into(), false);
             self.offer(Offer::Notes(run));
         }
     }
@@ -301,7 +306,7 @@ impl Page {
         self.stage.selected = None;
         self.begin_keeping_if(scenario.clone(), None, true);
         self.tools.checked = Some((self.session.borrow().run().id(), checked));
-        let text = format!("This is the shortest run that gets there. Run {old} is saved.");
+        let text = t!("This is the shortest run that gets there. Run {old} is saved.");
         self.notify(text, false);
         self.reduce_lesson(LessonAction::Begin, None);
     }
@@ -310,15 +315,15 @@ impl Page {
     fn report_ignored_parts(&mut self) {
         let run_notes = self.session.borrow().run().story().clone();
         // Leave room for one more notice, about the opening itself.
-        let sentences = self
+        let ignored = self
             .scenario()
             .setup
             .ignored_setting()
             .into_iter()
             .chain(run_notes.left_out.iter().map(ToString::to_string))
             .take(MAX_NOTICES - 1);
-        for left_out in sentences {
-            self.notify(format!("{left_out}."), true);
+        for left_out in ignored {
+            self.notify(full_stop(&left_out), true);
         }
     }
 
@@ -342,7 +347,7 @@ impl Page {
         let run = match Run::from_link(link) {
             Ok(run) => run,
             Err(error) => {
-                self.notify(format!("Cannot open this run: {error}."), true);
+                self.notify(t!("Cannot open this run: {reason}.", reason = error), true);
                 return false;
             }
         };
@@ -385,7 +390,7 @@ impl Page {
         self.feedback.notices.clear();
         if new != old {
             self.notify(
-                format!("The link opened as run {new}. Run {old} is saved."),
+                t!("The link opened as run {new}. Run {old} is saved."),
                 false,
             );
         }
@@ -404,16 +409,16 @@ impl Page {
             let opened = match text {
                 Ok(text) if is_text_script(&name, &text) => self.open_script(&text),
                 Ok(text) => self.open_text(&text),
-                Err(ReadError::Refused) => Err("it cannot be read".into()),
+                Err(ReadError::Refused) => Err(t!("it cannot be read").into()),
                 Err(ReadError::TooLarge) => {
-                    let most = limits::KEPT / 1_000_000;
-                    Err(format!("it is larger than {most} MB"))
+                    let limit = limits::KEPT / 1_000_000;
+                    Err(t!("it is larger than {limit} MB"))
                 }
             };
             if let Err(why) = opened {
-                errors.push(format!(
-                    "{name} cannot be opened: {}.",
-                    why.trim_end_matches('.')
+                errors.push(t!(
+                    "{name} cannot be opened: {reason}.",
+                    reason = without_full_stop(&why)
                 ));
             }
         }
@@ -422,20 +427,23 @@ impl Page {
             let runs = self.session.borrow().runs().len();
             let opened = count - errors.len();
             self.notify(
-                format!(
+                t!(
                     "Opened {opened} of {count} files. This is run {runs}; the scenario menu lists the others."
                 ),
                 false,
             );
         }
         if left > 0 {
-            errors.push(format!(
-                "{left} more files were not opened: open at most {count} at a time."
+            errors.push(t!(
+                "{count} more file was not opened: open at most {limit} at a time."
+                    | "{count} more files were not opened: open at most {limit} at a time.",
+                count = left,
+                limit = count
             ));
         }
         // Merge the remaining errors into one notice, so that none is dropped by the limit on notices.
         let rest = errors.split_off(errors.len().min(MAX_NOTICES - 2));
-        for text in errors.into_iter().chain([rest.join(" ")]) {
+        for text in errors.into_iter().chain([sentences(rest)]) {
             if !text.is_empty() {
                 self.notify(text, true);
             }
@@ -476,8 +484,9 @@ impl Page {
             Err(error) if text.contains("\"runs\"") => Err(error.to_string()),
             // Text that is not JSON at all may be meant as a trace of the user's own implementation, so point to that
             // format.
-            Err(_) if !text.contains('{') => Err(format!(
-                "{scenario}. For the format of a trace, see Check your implementation in the ⋯ menu"
+            Err(_) if !text.contains('{') => Err(t!(
+                "{error}. For the format of a trace, see Check your implementation in the ⋯ menu",
+                error = scenario
             )),
             Err(_) => Err(scenario.to_string()),
         }

@@ -1,5 +1,6 @@
 //! Opens the starting clusters of the built-in protocols.
 
+use crate::base::t;
 use crate::protocol::ProtocolName;
 use crate::scenario::text::SERVER;
 use crate::simulation::{Network, ProcessSpec, Setup};
@@ -43,7 +44,7 @@ impl Page {
         }
         if is_edited && self.embed.is_none() {
             self.notify(
-                format!("Each protocol has its own cluster. Run {old} is saved."),
+                t!("Each protocol has its own cluster. Run {old} is saved."),
                 false,
             );
         }

@@ -3,9 +3,10 @@
 //! In *manual delivery*, which the API calls `in_hand`, nothing happens by itself: the user picks each delivery and
 //! timeout.
 
-use crate::base::{ProcessId, phrase};
+use crate::base::{ProcessId, phrase, tp};
 use crate::history::Run;
 use crate::protocol::{AnyMessage, HasKind, Kind, Unfinished};
+use crate::scenario::wording::as_sentences;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Phrase, Selector};
 use crate::view::description::Described;
 
@@ -46,10 +47,10 @@ pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
                     names.process(its.to)
                 ],
                 (_, Command::Timeout { process }) if sends_heartbeats(cluster, *process) => {
-                    phrase![names.process(*process), " sends a heartbeat"]
+                    tp!("{name} sends a heartbeat", name = names.process(*process))
                 }
                 (_, Command::Timeout { process }) => {
-                    phrase![names.process(*process), " times out"]
+                    tp!("{name} times out", name = names.process(*process))
                 }
                 _ => names.plan(&command),
             },
@@ -106,11 +107,8 @@ pub(super) fn describe<'a, P: Described + 'static>(
     events: impl Iterator<Item = &'a Event<P>>,
 ) -> String {
     let names = Names::new(&run.scenario().setup, cluster);
-    let sentences = events.filter(|event| has_row(&event.fact));
-    let sentences: Vec<String> = sentences
-        .map(|event| format!("{}.", names.fact(&event.fact)))
-        .collect();
-    sentences.join(" ")
+    let events = events.filter(|event| has_row(&event.fact));
+    as_sentences(&mut events.map(|event| names.fact(&event.fact)))
 }
 
 /// A filter for the messages that the user holds back while all others are delivered. It matches the messages from one
@@ -137,9 +135,12 @@ impl HeldBack {
     pub fn says<P: Described + 'static>(&self, names: &Names<P>) -> Phrase {
         let from = names.process(self.from);
         match (self.kind, self.to) {
-            (Some(kind), _) => phrase![format!("every {} of ", names.kind_title(kind)), from],
-            (_, Some(to)) => phrase!["all from ", from, " to ", names.process(to)],
-            _ => phrase!["all from ", from],
+            (Some(kind), _) => tp!(
+                "every {message} of {from}",
+                message = names.kind_title(kind)
+            ),
+            (_, Some(to)) => tp!("messages" @ "all from {from} to {to}", to = names.process(to)),
+            _ => tp!("messages" @ "all from {from}"),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The rows of the event list: which events have one, their text, and which are collapsed because they changed nothing.
 
-use crate::base::{Phrase, phrase};
+use crate::base::{Phrase, phrase, tp};
 use crate::history::Run;
 use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Names, Selector};
 
@@ -30,9 +30,10 @@ pub fn sentence<P: Described + 'static>(
         Fact::Lost {
             envelope,
             why: LossReason::ByHand,
-        } if user_dropped(run, event, envelope.id) => names
-            .travels(envelope)
-            .and(phrase![" is lost: you dropped it"]),
+        } if user_dropped(run, event, envelope.id) => tp!(
+            "{message} is lost: you dropped it",
+            message = names.travels(envelope)
+        ),
         Fact::Step { process, step } => P::step_row(run.cluster(), step).map_or_else(
             || names.fact(&event.fact),
             |row| phrase![names.process(*process), row],

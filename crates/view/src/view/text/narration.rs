@@ -1,7 +1,10 @@
 //! The caption that replaces a lesson's own captions once the user has given a command, which may have made them
 //! untrue. It says what the user did, and what followed from it.
 
+use crate::base::i18n::add_sentence;
+use crate::base::t;
 use crate::history::Run;
+use crate::scenario::wording::as_sentences;
 use crate::simulation::{Command, Event, Fact, Names};
 use crate::view::description::Described;
 
@@ -32,7 +35,7 @@ pub fn describe_change<P: Described + 'static>(run: &Run<P>, is_paused: bool) ->
     let (since, mut text) = match done.last() {
         Some((at, Command::Crash { .. })) => (
             at.time,
-            format!("You crashed {}. ", names.list(&crashed.collect())),
+            t!("You crashed {who}.", who = names.list(&crashed.collect())),
         ),
         Some((at, command)) => (at.time, action(&names, command)),
         None => Default::default(),
@@ -76,35 +79,29 @@ pub fn describe_change<P: Described + 'static>(run: &Run<P>, is_paused: bool) ->
     );
     told.sort_by_cached_key(|event| event.at.0);
     told.dedup_by(|one, other| std::ptr::eq(**one, **other));
-    for event in &told {
-        text += &format!(
-            "{}. ",
-            sentence(&names, run, event)
-                .to_string()
-                .trim_end_matches('.')
-        );
-    }
+    let mut rows = told.iter().map(|event| sentence(&names, run, event));
+    add_sentence(&mut text, &as_sentences(&mut rows));
     if is_paused && told.is_empty() && run.next_due().is_some() {
-        text += "Press Play to continue.";
+        add_sentence(&mut text, t!("Press Play to continue."));
     }
-    text.trim_end().into()
+    text
 }
 
 fn action<P: Described + 'static>(names: &Names<P>, command: &Command) -> String {
-    let who = command
+    let name = command
         .process()
         .map(|id| names.name(id).to_string())
         .unwrap_or_default();
     match command {
-        Command::Restart { .. } => format!("You restarted {who}. "),
-        Command::Clock { speed, .. } => format!("You set {who}’s clock to {speed}% speed. "),
-        Command::Propose { value, .. } => format!(
-            "You gave {who} “{}”. ",
-            crate::simulation::shorten_value(value)
+        Command::Restart { .. } => t!("You restarted {name}."),
+        Command::Clock { speed, .. } => t!("You set {name}’s clock to {speed}% speed."),
+        Command::Propose { value, .. } => t!(
+            "You gave {name} “{value}”.",
+            value = crate::simulation::shorten_value(value)
         ),
-        Command::Partition { .. } => "You partitioned the network. ".into(),
+        Command::Partition { .. } => t!("You partitioned the network.").into(),
         // Say nothing here, because the description of the lost message already says that the user dropped it.
         Command::Drop { .. } => String::new(),
-        _ => format!("Your move: {}. ", names.command(command)),
+        _ => t!("Your move: {command}.", command = names.command(command)),
     }
 }

@@ -1,13 +1,16 @@
 //! Words for the progress toward a quorum.
 
-/// Describes the progress toward a quorum, such as "1 vote to go". `reply` is "promise" or "vote". A text like "1 of 2
-/// votes" would read as a share of all acceptors.
+use crate::base::t;
+
+/// Describes the progress toward a quorum, such as "1 vote to go". `reply` is "promise" or "vote", in English. A
+/// text like "1 of 2 votes" would read as a share of all acceptors.
 pub(crate) fn progress((have, need): (u16, u16), reply: &str) -> String {
-    let (count, end) = match need.saturating_sub(have) {
-        0 => (have, ""),
-        missing => (missing, " to go"),
-    };
-    format!("{count} {reply}{}{end}", if count == 1 { "" } else { "s" })
+    match (reply == "promise", need.saturating_sub(have)) {
+        (true, 0) => t!("{count} promise" | "{count} promises", count = have),
+        (false, 0) => t!("{count} vote" | "{count} votes", count = have),
+        (true, count) => t!("{count} promise to go" | "{count} promises to go"),
+        (false, count) => t!("{count} vote to go" | "{count} votes to go"),
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! The pseudocode of each protocol, line by line, and which lines an event has executed.
 
 use crate::base::ProcessId;
+use crate::base::i18n::translate;
 use crate::protocol::{Any, Mutation, ProtocolName};
 use crate::simulation::Fact;
 
@@ -25,7 +26,7 @@ fn lines(protocol: ProtocolName, code: &[CodeLine]) -> Vec<Line> {
     let line = |&(id, indent, text): &CodeLine| Line {
         id,
         indent,
-        text,
+        text: translate(text),
         mutations: (Mutation::ALL.into_iter())
             .filter(|its| its.line() == id && protocol.has_rule_of(*its))
             .collect(),
@@ -37,7 +38,7 @@ fn lines(protocol: ProtocolName, code: &[CodeLine]) -> Vec<Line> {
 pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
     let roles = profile(protocol).code.iter();
     roles
-        .map(|(name, code)| (*name, lines(protocol, code)))
+        .map(|(name, code)| (translate(name), lines(protocol, code)))
         .collect()
 }
 

@@ -1,6 +1,7 @@
 //! Treats consecutive *ticks*, which are timers that do nothing outside their process, as one step of a manual run.
 
 use crate::base::ProcessId;
+use crate::base::i18n::full_stop;
 use crate::history::Run;
 use crate::simulation::{Event, Fact};
 use crate::view::description::Described;
@@ -26,7 +27,7 @@ fn latest<P: Described>(run: &Run<P>) -> impl Iterator<Item = (ProcessId, &P::St
 pub fn describe_latest<P: Described>(run: &Run<P>) -> Option<String> {
     let mut ticks = Vec::from_iter(latest(run));
     ticks.reverse();
-    (ticks.len() > 1).then(|| P::describe_ticks(run.cluster(), &ticks) + ".")
+    (ticks.len() > 1).then(|| full_stop(&P::describe_ticks(run.cluster(), &ticks)))
 }
 
 /// After a tick, moves to the last of the ticks that follow it.

@@ -1,27 +1,30 @@
 //! The titles of a run: the title of the browser tab, the title of a branch, and the list of protocol rules that are
 //! broken or replaced with a safe variant.
 
+use crate::base::t;
 use crate::history::{Branch, Session};
 use crate::simulation::Setup;
 use crate::view::description::Described;
 
 /// Returns the name that the user gave a branch, or else "Branch" and its number.
 pub fn of_branch(branch: &Branch) -> String {
-    let number = || format!("Branch {}", branch.id().0 + 1);
+    let number = || t!("Branch {number}", number = branch.id().0 + 1);
     branch.name().map_or_else(number, String::from)
 }
 
 /// Returns the document's title: the shown scenario, and the run's number if there are several.
 pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
-    let name = match session.run().scenario().title.as_str() {
-        "" => "Your own cluster",
+    let title = match session.run().scenario().shown_title() {
+        "" => t!("Your own cluster"),
         title => title,
     };
-    let run = match session.runs().len() {
-        1 => String::new(),
-        _ => format!(", run {}", session.number()),
-    };
-    format!("{name}{run} – Paxos Playground")
+    match session.runs().len() {
+        1 => t!("{title} – Paxos Playground"),
+        _ => t!(
+            "{title}, run {number} – Paxos Playground",
+            number = session.number()
+        ),
+    }
 }
 
 /// Returns a heading and a list of a cluster's safe variants, or of its broken rules if `are_variants` is false.
@@ -32,13 +35,12 @@ pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, Strin
         .iter()
         .filter(|rule| rule.is_variant() == are_variants);
     let labels = Vec::from_iter(rules.map(|rule| rule.label()));
-    let heading = if are_variants {
-        "Safe variant"
-    } else {
-        "Broken rule"
+    let count = labels.len();
+    let heading = match are_variants {
+        true => t!("Safe variant" | "Safe variants"),
+        false => t!("Broken rule" | "Broken rules"),
     };
-    let plural = if labels.len() > 1 { "s" } else { "" };
-    (!labels.is_empty()).then(|| (format!("{heading}{plural}"), labels.join("; ")))
+    (count > 0).then(|| (heading, labels.join("; ")))
 }
 
 #[cfg(test)]
