@@ -51,7 +51,10 @@
       });
       look();
       // The first visit: what is loaded later comes from what is kept, if it is of the same build.
-      if (!serviceWorker.controller) meet((await serviceWorker.ready).active);
+      const { active } = await serviceWorker.ready;
+      if (!serviceWorker.controller) meet(active);
+      await window.paxosLanguage;
+      active.postMessage(root.lang);
     } catch {
       // A host without https, a browser that keeps nothing: then the network has to do.
     }

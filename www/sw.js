@@ -32,6 +32,8 @@ const NAMES = new Set(FILES.map(([name]) => name));
 const HASHED = /-[0-9a-f]{8,}(_bg)?\.\w+$/;
 /** The code editor's files are cached only for readers who have opened it. */
 const EDITOR = /^(code[.-]|paxos_program|playground_code|quickjs)/;
+/** Returns the group of a file that is cached only once it is used: `editor`, or a language's tag. */
+const groupOf = (/** @type {string} */ name) => (EDITOR.test(name) ? 'editor' : name.match(/^locales\/([^.]+)/)?.[1]);
 const PREVIEW = /^scenario\/([\w-]+)(?:\.html)?$/;
 
 self.addEventListener('install', event => event.waitUntil(install()));
@@ -39,7 +41,7 @@ self.addEventListener('activate', event => event.waitUntil(takeOver()));
 self.addEventListener('message', event => {
   const { data, source } = event;
   if (data === 'renew') event.waitUntil(renew(source));
-  else if (data === 'editor') event.waitUntil(cacheEditor().catch(() => {}));
+  else if (typeof data === 'string') event.waitUntil(cacheGroup(data).catch(() => {}));
   else if (data?.build) event.waitUntil(meet(source, data.build));
 });
 
@@ -65,8 +67,8 @@ async function install() {
   const isNew = !(await caches.has(CACHE + BUILD));
   const cache = await caches.open(CACHE + BUILD);
   try {
-    const hasEditor = await caches.match('./code.js');
-    await Promise.all(FILES.filter(([name]) => hasEditor || !EDITOR.test(name)).map(async ([name, hash]) => {
+    await Promise.all(FILES.map(async ([name, hash]) => {
+      if (groupOf(name) && !await caches.match(EDITOR.test(name) ? './code.js' : `./${name}`)) return;
       const response = await download(name, hash);
       if (!response) throw new Error(`${name} is missing or of another build`);
       await cache.put(name, response);
@@ -81,10 +83,10 @@ async function install() {
   await forget().catch(() => {});
 }
 
-/** Adds all of the code editor's files to this build's cache, or none of them. */
-async function cacheEditor() {
+/** Adds all files of a group to this build's cache, or none of them. */
+async function cacheGroup(group) {
   if (!await caches.has(CACHE + BUILD)) return;
-  const cache = await caches.open(CACHE + BUILD), files = FILES.filter(([name]) => EDITOR.test(name));
+  const cache = await caches.open(CACHE + BUILD), files = FILES.filter(([name]) => groupOf(name) === group);
   if ((await Promise.all(files.map(([name]) => cache.match(name)))).every(Boolean)) return;
   const responses = await Promise.all(files.map(([name, hash]) => download(name, hash)));
   if (responses.every(Boolean)) await Promise.all(files.map(([name], index) => cache.put(name, responses[index])));

@@ -12,6 +12,8 @@ const BUDGETS = [
   ['the app, loaded on first interaction', 1_000_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['a minimal embed, until ready', 700_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
   ['the scenarios that are not lessons, loaded when one is needed', 25_000, /^library\.json$/],
+  ['Chinese', 40_000, /^(locales\/zh\.playground\.txt|(i18n|front-language)\.js)$/],
+  ['Chinese for the scenarios that are not lessons', 25_000, /^locales\/zh\.scenarios\.txt$/],
   ['the model checker, loaded on first check', 540_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['the core module, loaded on first export or diagram', 800_000, /^(paxos_core(\.js|_bg\.wasm)|(conform|paxos_trace|trace-input|core|loader|paxos_playground)\.js)$/],
   ['trace validation, loaded with the first trace', 670_000, /^(paxos_trace(\.js|_bg\.wasm)|(conform|trace-input|loader)\.js)$/],
@@ -28,7 +30,7 @@ const PACKAGE = 10_000_000;
 
 const [folder, ...visited] = process.argv.slice(2);
 const weighed = visited.length ? [[BUDGETS[0][0], BUDGETS[0][1], visited]]
-  : BUDGETS.map(([what, most, files]) => [what, most, readdirSync(folder).filter(name => files.test(name))]);
+  : BUDGETS.map(([what, most, files]) => [what, most, readdirSync(folder, { recursive: true }).filter(name => files.test(name))]);
 for (const [what, most, names] of weighed) {
   const bytes = names.reduce((sum, name) => sum + execFileSync('gzip', ['-9c', join(folder, name)], { maxBuffer: Infinity }).length, 0);
   const right = names.length > 0 && bytes <= most;

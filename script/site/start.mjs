@@ -70,6 +70,7 @@ addEventListener('beforeunload', leave);
   if (!CSS.supports('selector(:has(a))')) await import('./legacy.js');
   const { default: init } = await import(isSmall ? './playground_embed.js' : '${glue}');
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
+  await window.paxosLanguage;
   await init({ module_or_path: wasm });
   removeEventListener('beforeunload', leave);
   await given;

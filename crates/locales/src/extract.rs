@@ -86,13 +86,20 @@ fn add_files(folder: &Path, all: &mut Vec<PathBuf>) -> Outcome {
 }
 
 /// Creates a message with a translation, or with its plural forms.
-pub(crate) fn entry(context: Option<&str>, id: &str, plural: Option<&str>, forms: Vec<String>) -> Message {
+pub(crate) fn entry(
+    context: Option<&str>,
+    id: &str,
+    plural: Option<&str>,
+    forms: Vec<String>,
+) -> Message {
     let mut message = plural.map_or_else(Message::build_singular, |_| Message::build_plural());
     if let Some(context) = context {
         message.with_msgctxt(context.into());
     }
     match plural {
-        Some(plural) => message.with_msgid_plural(plural.into()).with_msgstr_plural(forms),
+        Some(plural) => message
+            .with_msgid_plural(plural.into())
+            .with_msgstr_plural(forms),
         None => message.with_msgstr(forms.concat()),
     };
     message.with_msgid(id.into()).done()

@@ -54,6 +54,15 @@ mod tests {
     }
 
     #[test]
+    fn the_simulator_reads_a_compiled_catalog() {
+        use paxos_sim::base::{i18n, t};
+        let po = "msgid \"\"\nmsgstr \"\"\n\nmsgctxt \"é\"\nmsgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"{count} 票\"\n";
+        i18n::set_catalog(&compile("zh", "").unwrap());
+        i18n::add_catalog(&compile("zh", po).unwrap());
+        assert_eq!(t!("é" @ "a vote" | "{count} votes", count = 3), "3 票");
+    }
+
+    #[test]
     fn a_tag_falls_back_to_its_language() {
         assert_eq!(catalogs("ZH_cn"), catalogs("zh"));
         assert_eq!(catalogs("en-GB"), Ok(String::new()));

@@ -93,7 +93,12 @@ pub fn pseudo(template: &Catalog) -> Catalog {
 }
 
 fn translated(message: &dyn MessageView, forms: Vec<String>) -> Message {
-    let mut copy = entry(message.msgctxt(), message.msgid(), message.msgid_plural().ok(), forms);
+    let mut copy = entry(
+        message.msgctxt(),
+        message.msgid(),
+        message.msgid_plural().ok(),
+        forms,
+    );
     *copy.source_mut() = message.source().into();
     copy
 }

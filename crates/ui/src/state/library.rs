@@ -9,6 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Response;
 use yew::platform::spawn_local;
 
+use crate::base::i18n::{add_catalog, language};
 use crate::base::mark;
 use crate::scenario::load_library;
 
@@ -26,16 +27,24 @@ thread_local! {
     static WAITING: RefCell<Vec<Waiter>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Downloads the scenarios, and returns `None` if that fails.
+/// Downloads the scenarios, and returns `None` if that fails. Without their translations, they stay in English.
 pub async fn download() -> Option<()> {
-    let request = web_sys::window()?.fetch_with_str("./library.json");
+    let text = fetch("./library.json").await?;
+    if language() != "en" {
+        let url = ["./locales/", language(), ".scenarios.txt"].concat();
+        add_catalog(&fetch(&url).await.unwrap_or_default());
+    }
+    load_library(text).then_some(())
+}
+
+async fn fetch(url: &str) -> Option<String> {
+    let request = web_sys::window()?.fetch_with_str(url);
     let timeout = Promise::new(&mut |_, reject: Function| {
         Timeout::new(PATIENCE, move || drop(reject.call0(&JsValue::NULL))).forget();
     });
     let response = JsFuture::from(Promise::race(&Array::of2(&request, &timeout)));
     let text = response.await.ok()?.unchecked_into::<Response>().text();
-    let text = JsFuture::from(text.ok()?).await.ok()?.as_string()?;
-    load_library(text).then_some(())
+    JsFuture::from(text.ok()?).await.ok()?.as_string()
 }
 
 /// Calls `then` after the download, in the order of the calls to this function.

@@ -41,6 +41,14 @@ pub fn set_catalog(text: &str) {
     });
 }
 
+/// Adds a compiled catalog to the current one, if it is of the same language.
+pub fn add_catalog(text: &str) {
+    let current = CATALOGS.with_borrow(|all| all.last().map_or("", |it| it.text));
+    if text.lines().next() == Some(language()) {
+        set_catalog(&[current, text].concat());
+    }
+}
+
 fn parse(text: &'static str) -> Catalog {
     let mut catalog = Catalog {
         text,
@@ -108,4 +116,9 @@ pub fn translate(source: &'static str) -> &'static str {
 /// Translates a text from a data file, if the catalog has it under this context.
 pub fn translate_in<'a>(context: &str, text: &'a str) -> &'a str {
     find(&[context, "\u{4}", text].concat(), 1).unwrap_or(text)
+}
+
+/// Translates a marked text that a link or file has stored in English.
+pub fn translate_stored(text: &str) -> &str {
+    find(text, 1).unwrap_or(text)
 }

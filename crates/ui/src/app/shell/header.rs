@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::help::help;
+use super::language::language_switch;
 use super::theme::Theme;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
@@ -135,6 +136,7 @@ fn Header(props: &HeaderProps) -> Html {
                 { view_tools(page, dispatch) }
                 { (PARTS.more_tools)(page, dispatch) }
                 { author(page, dispatch, true) }
+                if page.embed.is_none() { { language_switch() } }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
             </Menu>

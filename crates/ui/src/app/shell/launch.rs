@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::keys::use_keys;
 use super::theme;
-use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root};
+use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root, text};
 use crate::app::browser::focus_recovery::use_focus_recovery;
 use crate::app::browser::identity::ByAddress;
 use crate::app::import::files::use_dropping;
@@ -18,12 +18,15 @@ use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
 use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::state::{Build, Mode, Page};
+use crate::base::i18n::{set_catalog, translate};
 use crate::scenario::has_library;
 use crate::view::address::{self, Wanted};
 
 /// Starts the page, if need be after the download of the built-in scenarios.
 pub fn start<Root: BaseComponent<Properties = AppProps>>(needs_library: bool) {
     report_panics();
+    // `front-language.js` has downloaded it, unless the page is in English.
+    set_catalog(&text(&js_sys::global(), "paxosCatalog").unwrap_or_default());
     if !needs_library || has_library() {
         return render::<Root>(wanted());
     }
@@ -31,14 +34,14 @@ pub fn start<Root: BaseComponent<Properties = AppProps>>(needs_library: bool) {
         wanted if has_succeeded => render::<Root>(wanted),
         // An embed shows the error, and its host page can still load a scenario.
         wanted if wanted.embed.is_some() => render::<Root>(Wanted {
-            missing: Some(NOT_LOADED.into()),
+            missing: Some(translate(NOT_LOADED).into()),
             complaints: Vec::new(),
             link: None,
             ..wanted
         }),
         // A saved session would lose its notes. `rescue.js` shows this error.
         _ => {
-            let error = js_sys::Error::new(NOT_LOADED);
+            let error = js_sys::Error::new(translate(NOT_LOADED));
             let _ = js_sys::Reflect::set(&error, &"whileLoading".into(), &true.into());
             Timeout::new(0, || wasm_bindgen::throw_val(error.into())).forget();
         }

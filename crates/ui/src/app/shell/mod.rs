@@ -3,6 +3,7 @@
 pub mod header;
 pub mod help;
 pub mod keys;
+pub mod language;
 pub mod launch;
 pub mod root;
 pub mod theme;

@@ -12,6 +12,7 @@ use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
 use crate::app::shell::help::help;
+use crate::app::shell::language::language_switch;
 use crate::app::shell::theme::Theme;
 use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction};
 use crate::app::timeline::any_rule;
@@ -52,6 +53,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
                 { author(page, dispatch, false) }
                 { presents(dispatch) }
                 { challenges_dialog(page, dispatch) }
+                if page.embed.is_none() { { language_switch() } }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
             </Menu>
