@@ -114,3 +114,62 @@ fn an_option_that_does_not_suit_the_format_or_the_run_is_an_error() {
         assert!(status == 2 && errors.contains(error), "{options}: {errors}");
     }
 }
+
+#[test]
+fn an_export_is_in_the_language_of_its_option_or_else_its_script() {
+    let english = "acceptors A B C\nP proposes x\nP prepare -> A B\n";
+    let chinese = &format!("lang: zh-CN\n{english}");
+    let export = |options: &str, source: &str| {
+        let args = Vec::from_iter(
+            ["export", "-", "--as"]
+                .into_iter()
+                .chain(options.split(' ')),
+        );
+        run(&args, source)
+    };
+    let json = &export("scenario --lang en", chinese).1;
+    for (options, source, is_chinese) in [
+        ("html", english, false),
+        ("html --lang zh", english, true),
+        ("mermaid --lang ZH_cn", english, true),
+        ("html", chinese, true),
+        ("html", json, true),
+        ("html --lang en", chinese, false),
+        ("shiviz", chinese, false),
+    ] {
+        let (status, output, errors) = export(options, source);
+        let has_han = output.contains(|it| ('一'..='鿿').contains(&it));
+        assert_eq!(
+            (status, has_han),
+            (0, is_chinese),
+            "{options}: {source}{errors}"
+        );
+        let is_marked = output.contains("lang=\"zh\"");
+        assert!(is_marked == is_chinese || !options.starts_with("html"));
+    }
+    for (options, source, error) in [
+        (
+            "svg --lang tlh",
+            english,
+            "--lang: there is no translation for \"tlh\"",
+        ),
+        (
+            "svg",
+            &format!("lang: tlh\n{english}"),
+            "the languages are en, ",
+        ),
+        (
+            "svg",
+            &format!("{english}lang: zh en"),
+            "Line 4: write one language tag",
+        ),
+        (
+            "tla --lang zh",
+            english,
+            "--lang does not apply to the format tla",
+        ),
+    ] {
+        let (status, _, errors) = export(options, source);
+        assert!(status == 2 && errors.contains(error), "{options}: {errors}");
+    }
+}

@@ -66,3 +66,10 @@ fn a_link_that_inflates_beyond_the_limit_is_refused() {
             .contains("too large")
     );
 }
+
+#[test]
+fn a_link_keeps_the_language_and_a_process_may_be_called_lang() {
+    let script = "acceptors A\nlang proposes x\nlang retries\nLang: zh-CN # Chinese\nlang: en";
+    let opened = Run::from_link(&run_of(script, script).to_link()).unwrap();
+    assert_eq!(opened.authoring().language().as_deref(), Some("zh-CN"));
+}

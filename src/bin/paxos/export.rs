@@ -3,16 +3,17 @@
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
+use paxos_playground::base::i18n::set_catalog;
 use paxos_playground::export::{
     ExportError, ExportFile, Format, Options, Target, export_as, specification,
 };
 use paxos_playground::scenario::Played;
-use paxos_playground::scenario::{Limit, PlayError, View};
+use paxos_playground::scenario::{Authoring, Limit, PlayError, View};
 use paxos_playground::simulation::Millis;
 
-use super::file::{Source, read};
+use super::file::{Source, read_after};
 use super::model::ModelOptions;
-use super::options::{Parser, one_of, option, path, seed, time};
+use super::options::{Parser, one_of, option, path, seed, text, time};
 use super::program;
 use super::run::{limited, max_events};
 use super::screen::{errors, print_file};
@@ -67,6 +68,11 @@ pub struct Request {
     /// lay out a view as svg for this width, such as 390 for phones (default: 680)
     #[arg(long, value_name = "px", value_parser = Parser::new(pixels))]
     width: Option<u32>,
+    /// the language of captions and labels, such as zh; not for itf, shiviz or tla
+    /// (default: the script's `lang:` line, or else en)
+    #[arg(long, value_name = "tag", verbatim_doc_comment)]
+    #[arg(value_parser = text().offering(["en"].into_iter().chain(paxos_locales::LANGUAGES.iter().map(|it| it.0))))]
+    lang: Option<String>,
     /// link the figure to the run in the playground at this URL
     #[arg(long, value_name = "url", value_parser = Parser::new(url), help_heading = "Options for html")]
     playground: Option<String>,
@@ -112,6 +118,27 @@ fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
 }
 
 impl Request {
+    /// Sets the export's language, and reads the source. Compiling a text script already writes its captions.
+    fn read_in_language(&self) -> Result<Source, String> {
+        let select = |tag: &str| paxos_locales::catalogs(tag).map(|text| set_catalog(&text));
+        let is_english = matches!(
+            self.format,
+            Target::Format(Format::Itf | Format::ShiViz | Format::Tla)
+        );
+        match &self.lang {
+            Some(_) if is_english => {
+                let name = self.format.name();
+                return Err(format!("--lang does not apply to the format {name}"));
+            }
+            Some(tag) => select(tag).map_err(|why| format!("--lang: {why}"))?,
+            None => {}
+        }
+        read_after(&self.source, &|text| match Authoring::language_of(text) {
+            Some(tag) if self.lang.is_none() && !is_english => select(&tag),
+            _ => Ok(()),
+        })
+    }
+
     /// Returns the time range that `--from` and `--to` select, if either is given.
     fn time_range(&self, view: Option<View>) -> Result<Option<RangeInclusive<Millis>>, String> {
         let (from, to) = (self.from.unwrap_or(0), self.to.unwrap_or(u64::MAX));
@@ -170,7 +197,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
     let options = Options::parse(format, request.playground.as_deref(), view, width)
         .map_err(|why| format!("--{why}"))?;
     let has_range = request.from.or(request.to).is_some();
-    let (mut scenario, authoring) = match read(&request.source)? {
+    let (mut scenario, authoring) = match request.read_in_language()? {
         Source::Scenario(file) => *file,
         Source::Program(_) if has_range || request.playground.is_some() => {
             return Err("--from, --to and --playground do not support programs".into());

@@ -25,8 +25,16 @@ pub enum Source {
 
 /// Reads the file with this name, or else the built-in scenario with this id.
 pub fn read(source: &Path) -> Result<Source, String> {
+    read_after(source, &|_| Ok(()))
+}
+
+/// Looks at a file's text before it is parsed. A built-in scenario has no text.
+type Prepare<'a> = &'a dyn Fn(&str) -> Result<(), String>;
+
+/// Like [`read`], but calls `prepare` first.
+pub fn read_after(source: &Path, prepare: Prepare) -> Result<Source, String> {
     let mut missed = Vec::new();
-    let read = read_with_misses(source, &mut missed)?;
+    let read = read_source(source, &mut missed, prepare)?;
     missed
         .first()
         .map_or(Ok(read), |why| Err(format!("{}: {why}", source.display())))
@@ -34,6 +42,14 @@ pub fn read(source: &Path) -> Result<Source, String> {
 
 /// Like [`read`], but adds the failed expectations of a text script to `missed` instead of refusing the script.
 pub fn read_with_misses(source: &Path, missed: &mut Vec<String>) -> Result<Source, String> {
+    read_source(source, missed, &|_| Ok(()))
+}
+
+fn read_source(
+    source: &Path,
+    missed: &mut Vec<String>,
+    prepare: Prepare,
+) -> Result<Source, String> {
     let name = source.display().to_string();
     let error_message = |why: &dyn std::fmt::Display| format!("{name}: {why}");
     let known = source.to_str().and_then(built_in);
@@ -55,6 +71,7 @@ pub fn read_with_misses(source: &Path, missed: &mut Vec<String>) -> Result<Sourc
         Err(error) => return Err(error_message(&read_error(&error))),
     }
     let text = String::from_utf8_lossy(&bytes);
+    prepare(&text).map_err(|why| error_message(&why))?;
     if is_program(&name, &text) {
         let file = ProgramFile::parse(if name == "-" { "program" } else { &name }, &text);
         return Ok(Source::Program(Box::new(

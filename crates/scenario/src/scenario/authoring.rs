@@ -1,12 +1,12 @@
-//! What an author adds to a scenario for its readers: notes, a view, and whether the ballot table is on.
+//! What an author adds to a scenario for its readers: notes, a view, a language, and whether the ballot table is on.
 
 use std::sync::Arc;
 
 use crate::simulation::Command;
 
 use super::fields::Field;
-use super::text::{is_script, view_in};
-use super::{Narration, Scenario, ScenarioError, View, json};
+use super::text::{is_script, language_in, view_in};
+use super::{Narration, Scenario, ScenarioError, View, json, limits};
 
 /// With more acceptors than this, the ballot table is off by default.
 const MAX_TABLE_ROWS: usize = 14;
@@ -48,6 +48,9 @@ impl Authoring {
         let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
         let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
         let root = Field::root(file, &tree);
+        if let Ok(field) = root.peek("lang") {
+            field.text(limits::LANGUAGE)?;
+        }
         Ok(Self {
             source: None,
             narration: root
@@ -77,6 +80,9 @@ impl Authoring {
             if let Some(view) = self.chosen_view() {
                 out.line_text("view", view.name());
             }
+            if let Some(tag) = self.language() {
+                out.line_text("lang", &tag);
+            }
             if let Some(narration) = &self.narration {
                 out.line("narration");
                 out.object(|out| narration.write(out));
@@ -87,6 +93,21 @@ impl Authoring {
     /// Returns the view that the author has chosen, here or in the text script.
     pub fn chosen_view(&self) -> Option<View> {
         self.view.or_else(|| view_in(self.source.as_deref()?))
+    }
+
+    /// Returns the language tag in the text script, if it has one.
+    pub fn language(&self) -> Option<String> {
+        language_in(self.source.as_deref()?)
+    }
+
+    /// Returns the language tag in a text script or a scenario file. Its catalog must be set before the file is read.
+    pub fn language_of(file: &str) -> Option<String> {
+        if is_script(file) {
+            return language_in(file);
+        }
+        let tree = json::parse(file).ok()?;
+        let root = Field::root(file, &tree);
+        root.peek("lang").ok()?.as_text().map(String::from)
     }
 
     /// Returns whether the ballot table is on.

@@ -130,7 +130,7 @@ fn read(text: &str, strictness: Strictness) -> Read<Scenario> {
 }
 
 /// The names of all top-level fields.
-const FIELDS: [&str; 25] = [
+const FIELDS: [&str; 26] = [
     "version",
     "id",
     "title",
@@ -152,6 +152,7 @@ const FIELDS: [&str; 25] = [
     "narration",
     "table",
     "view",
+    "lang",
     "lesson",
     "expect",
     "until",

@@ -64,3 +64,5 @@ pub const TEXT_PROCESSES: usize = 30;
 /// The maximum number of messages in a text script, and of commands. Its run then stays within [`STORY_EVENTS`].
 #[doc(hidden)]
 pub const TEXT_MESSAGES: usize = 6_000;
+/// The maximum length of a language tag.
+pub(crate) const LANGUAGE: usize = 35;

@@ -199,7 +199,7 @@ fn caption_of(action: &Action, performance: &Performance, rehearsal: &Rehearsal)
 
 /// Generates the captions of a stored text script again, in the reader's language. The stored commands still define
 /// the run, so nothing changes unless the script compiles to them.
-pub(crate) fn recaption(scenario: &mut Scenario, authoring: &mut Authoring) {
+pub fn recaption(scenario: &mut Scenario, authoring: &mut Authoring) {
     let Some(source) = authoring
         .source
         .as_ref()

@@ -31,13 +31,12 @@ mod words;
 mod writer;
 
 pub use caption::describe;
-pub(crate) use compile::recaption;
-pub use compile::{Compiled, EMPTY_NOTE};
+pub use compile::{Compiled, EMPTY_NOTE, recaption};
 pub(crate) use lines::is_note_in;
 pub use lines::{LineError, check_size, is_wrapper};
 pub use statement::SERVER;
 pub use syntax::is_script;
-pub(crate) use syntax::view_in;
+pub(crate) use syntax::{language_in, view_in};
 pub(crate) use writer::Transcript;
 
 /// The script that a new author starts from: the second case in Ongaro and Ousterhout’s Paxos lecture.

@@ -75,6 +75,9 @@ pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
             view if view.suits(Some(View::of_votes(setup.protocol))) => Statement::Nothing,
             view => return Err(full_stop(&view.requirement())),
         },
+        "lang" if !has_verb => language(words)
+            .map(|_| Statement::Nothing)
+            .ok_or(t!("write one language tag, as in “lang: zh”."))?,
         "partition" if !has_verb => Statement::Action(partition(&words, setup)?),
         _ => {
             let explain = |why| {
@@ -102,6 +105,26 @@ pub(crate) fn view_in(script: &str) -> Option<View> {
         view(&split(rest).ok()?).ok()
     });
     named.last()
+}
+
+fn language(mut words: Vec<Word>) -> Option<String> {
+    let is_tag = |word: &Word| {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+        (2..=limits::LANGUAGE).contains(&word.text.len())
+            && word.text.bytes().all(is_allowed)
+            && !VERBS.contains(&&*word.key)
+    };
+    let word = words.pop().filter(|word| words.is_empty() && is_tag(word));
+    Some(word?.text)
+}
+
+/// Returns the tag in a script's first valid `lang` line. `www/embed.js` finds the same.
+pub(crate) fn language_in(script: &str) -> Option<String> {
+    lines(script).find_map(|(_, line)| {
+        let (keyword, rest) = head(&line);
+        let rest = (keyword == "lang").then(|| rest.strip_prefix('=').unwrap_or(rest))?;
+        language(split(rest).ok()?)
+    })
 }
 
 fn processes(roles: Roles, words: &[Word], setup: &Setup) -> Checked<Setting> {

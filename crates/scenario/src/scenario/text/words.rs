@@ -21,7 +21,7 @@ pub(super) const KEYWORDS: [&str; 12] = [
     "expect",
 ];
 /// The words that can start a line, unless a process has that name.
-pub(super) const SOFT_KEYWORDS: [&str; 4] = ["protocol", "view", "partition", "heal"];
+pub(super) const SOFT_KEYWORDS: [&str; 5] = ["protocol", "view", "lang", "partition", "heal"];
 /// The words that can follow a process's name.
 pub(super) const VERBS: [&str; 15] = [
     "proposes", "retries", "prepare", "accept", "promise", "accepted", "nack", "crashes",
