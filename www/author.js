@@ -2,23 +2,24 @@
 // Loaded when the dialog is opened.
 
 import './embed.js';
-import { make, withFilm } from './run-files.js';
+import { mark, t } from './i18n.js';
+import { make, pageLanguage, withFilm } from './run-files.js';
 import { address, choices, snippet, USUAL, which } from './snippet.js';
 
 const CHOICES = [
-  ['as', 'Format', ['element', 'frame']],
-  ['controls', 'Controls', ['minimal', 'full', 'none']],
-  ['theme', 'Theme', ['auto', 'light', 'dark']],
-  ['speed', 'Speed', ['0.25', '0.5', '1', '2', '5', '10']],
+  ['as', mark('Format'), [mark('element'), mark('frame')]],
+  ['controls', mark('Controls'), [mark('minimal'), mark('full'), mark('none')]],
+  ['theme', mark('Theme'), [mark('auto'), mark('light'), mark('dark')]],
+  ['speed', mark('Speed'), ['0.25', '0.5', '1', '2', '5', '10']],
 ];
 const ADVICE = {
-  element: 'Paste this into your page. It loads the playground from this address.',
-  frame: 'For pages that allow frames but not scripts. Paste this into your page and adjust its height.',
-  json: 'Paste this into your page as HTML. The cluster is too large for a link, so the snippet contains it, which MDX does not accept.',
-  none: 'This cluster is too large for a link, and a frame needs one. Choose the element instead.',
+  element: mark('Paste this into your page. It loads the playground from this address.'),
+  frame: mark('For pages that allow frames but not scripts. Paste this into your page and adjust its height.'),
+  json: mark('Paste this into your page as HTML. The cluster is too large for a link, so the snippet contains it, which MDX does not accept.'),
+  none: mark('This cluster is too large for a link, and a frame needs one. Choose the element instead.'),
 };
 
-/** What is shown in the playground: its title, and `id`, `link` or `json`. */
+/** What is shown in the playground: its title, and `id`, `link` or `json`, and the `lang` of its script. */
 function shown() {
   const detail = {};
   window.dispatchEvent(new CustomEvent('paxos:author', { detail }));
@@ -40,15 +41,17 @@ function preview(what, chosen) {
 customElements.define('paxos-author', class extends HTMLElement {
   connectedCallback() {
     const what = shown();
-    const chosen = { ...USUAL, as: 'element' };
+    // On an English page, the snippet leaves the language to the post.
+    const lang = what.lang || (pageLanguage() === 'en' ? '' : pageLanguage());
+    const chosen = { ...USUAL, as: 'element', lang };
     const advice = make('p');
-    const field = make('textarea', { readonly: '', rows: what.id ? '4' : '8', spellcheck: 'false', 'aria-label': 'Snippet' });
+    const field = make('textarea', { readonly: '', rows: what.id ? '4' : '8', spellcheck: 'false', 'aria-label': t('Snippet') });
     const said = make('span', { role: 'status' });
     const place = make('div', { class: 'preview' });
 
     const show = () => {
       const none = chosen.as === 'frame' && Boolean(what.json);
-      advice.textContent = ADVICE[none ? 'none' : what.json ? 'json' : chosen.as];
+      advice.textContent = t(ADVICE[none ? 'none' : what.json ? 'json' : chosen.as]);
       field.value = none ? '' : snippet(what, chosen, document.baseURI);
       said.textContent = '';
       copy.disabled = none;
@@ -56,14 +59,14 @@ customElements.define('paxos-author', class extends HTMLElement {
     };
 
     const choice = ([name, label, options]) => {
-      const text = option => name === 'speed' ? `${option}×` : option;
-      const list = make('select', { 'aria-label': label }, ...options.map(option => make('option', { value: option }, text(option))));
+      const text = option => name === 'speed' ? `${option}×` : t(option);
+      const list = make('select', { 'aria-label': t(label) }, ...options.map(option => make('option', { value: option }, text(option))));
       list.value = chosen[name];
       list.addEventListener('change', () => {
         chosen[name] = list.value;
         show();
       });
-      return make('label', { class: 'field' }, make('span', {}, label), list);
+      return make('label', { class: 'field' }, make('span', {}, t(label)), list);
     };
     const box = ([name, label]) => {
       const input = make('input', { type: 'checkbox' });
@@ -71,27 +74,27 @@ customElements.define('paxos-author', class extends HTMLElement {
         chosen[name] = input.checked;
         show();
       });
-      return make('label', { class: 'check' }, input, make('span', {}, label));
+      return make('label', { class: 'check' }, input, make('span', {}, t(label)));
     };
 
-    const copy = make('button', { type: 'button', class: 'primary' }, 'Copy');
+    const copy = make('button', { type: 'button', class: 'primary' }, t('Copy'));
     copy.addEventListener('click', async () => {
       try {
         await navigator.clipboard.writeText(field.value);
-        said.textContent = 'Copied.';
+        said.textContent = t('Copied.');
       } catch {
         // Not every browser lets a page copy, and none where the address is not secure.
         field.select();
-        said.textContent = 'The browser blocked copying. The text is selected, so you can copy it yourself.';
+        said.textContent = t('The browser blocked copying. The text is selected, so you can copy it yourself.');
       }
     });
 
     this.replaceChildren(
       advice,
-      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', 'Autoplay'], ['predict', 'Quiz mode']].slice(0, what.protocol === 'program' ? 1 : 2).map(box)),
+      make('div', { class: 'fields' }, ...CHOICES.map(choice), ...[['autoplay', mark('Autoplay')], ['predict', mark('Quiz mode')]].slice(0, what.protocol === 'program' ? 1 : 2).map(box)),
       field,
       make('div', { class: 'actions' }, copy, said),
-      make('h3', {}, 'Preview'),
+      make('h3', {}, t('Preview')),
       place,
     );
     show();

@@ -3,23 +3,28 @@
 
 import { take } from './downloads.js';
 import { showPreview } from './figure-preview.js';
-import { exported, isLocal, make, shown, withFilm } from './run-files.js';
+import { mark, t } from './i18n.js';
+import { exported, isLocal, make, sentences, shown, withFilm } from './run-files.js';
 import { save } from './save.js';
 import { videoControls } from './video.js';
 
 /** @typedef {(text: string) => void} Say */
 
 const DESTINATIONS = [
-  ['site', 'My own site'],
-  ['readme', 'A README'],
-  ['platform', 'Medium, Substack or dev.to'],
+  ['site', mark('My own site')],
+  ['readme', mark('A README')],
+  ['platform', mark('Medium, Substack or dev.to')],
 ];
 /** @type {Record<string, string>} */
-const VIEWS = { cluster: 'Animated cluster', sequence: 'Sequence diagram', lanes: 'Lanes', log: 'Log' };
-const HOW_TO_TRIM = 'close Text and choose Add note, then Start here and End here';
+const VIEWS = {
+  cluster: mark('Animated cluster'),
+  sequence: mark('Sequence diagram'),
+  lanes: mark('Lanes'),
+  log: mark('Log'),
+};
 const WIDTHS = [
-  ['Blog', '680px'],
-  ['Phone', '358px'],
+  [mark('Blog preview'), '680px'],
+  [mark('Phone preview'), '358px'],
 ];
 
 /**
@@ -28,13 +33,16 @@ const WIDTHS = [
  * @param {() => Promise<string>} task
  */
 async function report(say, task) {
-  say('Exporting…');
+  say(t('Exporting…'));
   try {
     say(await task());
   } catch (error) {
-    const { message } = /** @type {Error} */ (error);
-    const advice = message.includes('too long') ? ` To trim it, ${HOW_TO_TRIM}. Or export it as a Scenario file.` : '';
-    say(`The export failed: ${message}.${advice}`);
+    // The code editor's errors have no such flag, but are always in English.
+    const { message, isTooLong = message.includes('too long') } = /** @type {Error & { isTooLong?: true }} */ (error);
+    const advice = t(
+      'To trim it, close Text and choose Add note, then Start here and End here. Or export it as a Scenario file.',
+    );
+    say(sentences(t('The export failed: {reason}.', { reason: message }), isTooLong ? advice : ''));
   }
 }
 
@@ -58,8 +66,8 @@ async function download(format, view) {
   const [file] = await exported(format, view);
   const blob = new Blob([file.text], { type: file.mediaType });
   save(file.name, blob);
-  const note = file.note ? ` Note: ${file.note}.` : '';
-  return { name: file.name, says: `Saved ${file.name}: ${Math.ceil(blob.size / 1000)} KB.${note}` };
+  const saved = t('Saved {name}: {size} KB.', { name: file.name, size: Math.ceil(blob.size / 1000) });
+  return { name: file.name, says: sentences(saved, file.note ? t('Note: {note}.', { note: file.note }) : '') };
 }
 
 /**
@@ -85,7 +93,7 @@ async function copyFrom(field, success) {
     () => false,
   );
   if (!copied) field.focus();
-  return copied ? success : 'The browser blocked copying. The text is selected, so you can copy it yourself.';
+  return copied ? success : t('The browser blocked copying. The text is selected, so you can copy it yourself.');
 }
 
 /** Returns the Markdown that shows an image file of the run. */
@@ -101,7 +109,7 @@ function site(say, warn, view) {
   const stage = make('div', { class: 'figure-preview' });
   const figure = async () => {
     const [{ text, note }] = await exported('html', view);
-    warn(note ? `Before you publish: ${note}.` : '');
+    warn(note ? t('Before you publish: {note}.', { note }) : '');
     return text;
   };
   const preview = async (/** @type {string} */ width, scrolls = true) => {
@@ -110,27 +118,32 @@ function site(say, warn, view) {
     if (scrolls) stage.scrollIntoView({ block: 'nearest' });
     return '';
   };
-  const saveFigure = button('Download figure', say, async () => {
+  const saveFigure = button(t('Download figure'), say, async () => {
     const { name, says } = await download('html', view);
     const title = shown().title.replace(/[&"<{]/g, sign => `&#${sign.charCodeAt(0)};`);
     show(`<iframe src="${name}" title="${title}" width="100%" height="680" frameborder="0" loading="lazy"></iframe>`);
-    return `${says} Publish it beside your post and use this frame, or choose Copy HTML and paste the figure into the post.`;
+    return sentences(
+      says,
+      t('Publish it beside your post and use this frame, or choose Copy HTML and paste the figure into the post.'),
+    );
   });
   saveFigure.className = 'primary';
-  const copy = button('Copy HTML', say, async () => {
+  const copy = button(t('Copy HTML'), say, async () => {
     const text = await figure();
     show(text.slice(text.indexOf('<div')));
-    return copyFrom(field, 'Copied. Paste it into your post on a line of its own.');
+    return copyFrom(field, t('Copied. Paste it into your post on a line of its own.'));
   });
-  const previews = WIDTHS.map(([name, width]) => button(`${name} preview`, say, () => preview(width)));
+  const previews = WIDTHS.map(([name, width]) => button(t(name), say, () => preview(width)));
   if (shown().narrated || view !== 'cluster')
     report(say, () => preview(WIDTHS[0][1], document.querySelector('.narration') !== null));
   return [
-    make('p', {}, 'A figure is one small HTML file with captions and controls. It needs no server.'),
+    make('p', {}, t('A figure is one small HTML file with captions and controls. It needs no server.')),
     make(
       'p',
       {},
-      'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress keeps only the captions and removes frames: upload a GIF instead, as for Medium.',
+      t(
+        'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress keeps only the captions and removes frames: upload a GIF instead, as for Medium.',
+      ),
     ),
     make('div', { class: 'actions' }, saveFigure, copy, ...previews),
     field,
@@ -141,13 +154,13 @@ function site(say, warn, view) {
 /** @param {Say} say */
 function readme(say) {
   const { field, show } = output('Markdown');
-  const saveSvg = button('Download animated SVG', say, async () => {
+  const saveSvg = button(t('Download animated SVG'), say, async () => {
     const { name, says } = await download('svg-animated');
     show(image(name));
-    return `${says} Commit it beside your README, and add this line.`;
+    return sentences(says, t('Commit it beside your README, and add this line.'));
   });
   return [
-    make('p', {}, 'An animated SVG plays as an image on GitHub and GitLab, with its captions.'),
+    make('p', {}, t('An animated SVG plays as an image on GitHub and GitLab, with its captions.')),
     make('div', { class: 'actions' }, saveSvg),
     field,
   ];
@@ -160,25 +173,25 @@ function readme(say) {
  */
 function stills(say, view) {
   const { field, show } = output('Markdown');
-  const saveSvg = button('Download SVG', say, async () => {
+  const saveSvg = button(t('Download SVG'), say, async () => {
     const { name, says } = await take('svg', view);
     show(image(name));
-    return `${says} Commit it beside your README, and add this line.`;
+    return sentences(says, t('Commit it beside your README, and add this line.'));
   });
-  const copy = button('Copy as text', say, async () => {
+  const copy = button(t('Copy as text'), say, async () => {
     const [{ text }] = await exported('text', view);
     show(`\`\`\`text\n${text}\`\`\`\n`);
-    return copyFrom(field, 'Copied. Paste it into a README or a comment.');
+    return copyFrom(field, t('Copied. Paste it into a README or a comment.'));
   });
-  const savePng = button('Download PNG', say, async () => (await take('png', view)).says);
+  const savePng = button(t('Download PNG'), say, async () => (await take('png', view)).says);
   return [
     [
-      make('p', {}, 'An SVG shows on GitHub and GitLab, in the reader’s theme.'),
+      make('p', {}, t('An SVG shows on GitHub and GitLab, in the reader’s theme.')),
       make('div', { class: 'actions' }, saveSvg, ...(view === 'log' ? [] : [copy])),
       field,
     ],
     [
-      make('p', {}, 'These sites allow neither scripts nor SVG. Upload a PNG.'),
+      make('p', {}, t('These sites allow neither scripts nor SVG. Upload a PNG.')),
       make('div', { class: 'actions' }, savePng),
     ],
   ];
@@ -190,8 +203,8 @@ function stills(say, view) {
  */
 function platform(say, closed) {
   let isBusy = false;
-  const gif = button('Save as GIF', say, async () => {
-    if (isBusy) return 'The GIF is still being encoded.';
+  const gif = button(t('Save as GIF'), say, async () => {
+    if (isBusy) return t('The GIF is still being encoded.');
     isBusy = true;
     try {
       const { encodeGif } = await import('./gif.js');
@@ -199,15 +212,29 @@ function platform(say, closed) {
         let remark = '';
         const onPlan = (/** @type {number | undefined} */ rate) => {
           remark = rate
-            ? ` To fit upload limits, it has ${Number(rate.toPrecision(2))} frames per second. For smoother motion, trim the run: ${HOW_TO_TRIM}.`
+            ? t(
+                'To fit upload limits, it has {rate} frames per second. For smoother motion, trim the run: close Text and choose Add note, then Start here and End here.',
+                { rate: Number(rate.toPrecision(2)) },
+              )
             : '';
-          say(`Encoding the GIF. Closing this dialog cancels it.${remark}`);
+          say(sentences(t('Encoding the GIF. Closing this dialog cancels it.'), remark));
         };
         const { blob, frames } = await encodeGif(film, closed, onPlan, share => {
           progress.value = share;
         });
-        save(`${film.stem}.gif`, blob);
-        return `Saved ${film.stem}.gif: ${Math.round(film.duration / 1000)} seconds, ${frames} frames, ${(blob.size / 1e6).toFixed(1)} MB.${remark}`;
+        const [name, seconds, size] = [
+          `${film.stem}.gif`,
+          Math.round(film.duration / 1000),
+          (blob.size / 1e6).toFixed(1),
+        ];
+        save(name, blob);
+        const saved = t('Saved {name}: {seconds} seconds, {frames} frames, {size} MB.', {
+          name,
+          seconds,
+          frames,
+          size,
+        });
+        return sentences(saved, remark);
       });
     } finally {
       isBusy = false;
@@ -222,12 +249,17 @@ function platform(say, closed) {
   });
   const { controls, stop } = videoControls(say);
   closed.addEventListener('abort', stop);
-  const link = isLocal ? 'The link above works only on your computer.' : 'Put the link above in its caption.';
+  const link = isLocal ? t('The link above works only on your computer.') : t('Put the link above in its caption.');
   return [
     make(
       'p',
       {},
-      `These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB. ${link}`,
+      sentences(
+        t(
+          'These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB.',
+        ),
+        link,
+      ),
     ),
     make('div', { class: 'actions' }, gif, progress),
     controls,
@@ -250,7 +282,7 @@ customElements.define(
       };
       const { view: authors, votes } = shown();
       const views = ['cluster', 'sequence', votes].filter(Boolean);
-      const options = views.map(value => make('option', { value }, VIEWS[value]));
+      const options = views.map(value => make('option', { value }, t(VIEWS[value])));
       const picture = /** @type {HTMLSelectElement} */ (make('select', {}, ...options));
       // A diagram that the user is looking at is most likely what they want to publish.
       picture.value = document.querySelector('paxos-diagram')?.getAttribute('view') ?? (authors || 'cluster');
@@ -275,12 +307,12 @@ customElements.define(
           choose(index);
           say('');
         });
-        return make('label', { class: 'check' }, input, make('span', {}, label));
+        return make('label', { class: 'check' }, input, make('span', {}, t(label)));
       });
       choose(0);
       this.replaceChildren(
-        make('label', { class: 'field' }, make('span', {}, 'Picture'), picture),
-        make('fieldset', {}, make('legend', {}, 'Where is the figure going?'), ...choices),
+        make('label', { class: 'field' }, make('span', {}, t('Picture')), picture),
+        make('fieldset', {}, make('legend', {}, t('Where is the figure going?')), ...choices),
         warning,
         said,
         ...panes,

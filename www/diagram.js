@@ -2,6 +2,7 @@
 // <paxos-diagram>: the view `sequence`, `lanes` or `log` of the shown run, which follows playback and seeks on a click.
 // The core draws it, as it does for exports. crates/ui/src/app/timeline/chart.rs is the other side.
 
+import { t } from './i18n.js';
 import { loadCore, make } from './run-files.js';
 
 /** @typedef {[markup: string, from: number, time: number, until?: number]} Part `from` and `until` count events. */
@@ -30,7 +31,7 @@ class PaxosDiagram extends HTMLElement {
   static observedAttributes = ['view', 'revision', 'at'];
 
   #dark = /** @type {HTMLLinkElement} */ (make('link', { rel: 'stylesheet', href: 'chart-dark.css' }));
-  #place = make('div', {}, make('p', { role: 'status' }, 'The diagram is loading…'));
+  #place = make('div', {}, make('p', { role: 'status' }, t('The diagram is loading…')));
   /** @type {{ part: Part, node: Element }[]} */
   #drawn = [];
   /** The latest request with the page's answer, and the chart that is shown, both as JSON. */
@@ -52,7 +53,7 @@ class PaxosDiagram extends HTMLElement {
   connectedCallback() {
     this.tabIndex = 0;
     this.setAttribute('role', 'group');
-    this.setAttribute('aria-label', 'Diagram. The left and right arrow keys step through it.');
+    this.setAttribute('aria-label', t('Diagram. The left and right arrow keys step through it.'));
     this.#resized.observe(this);
     this.#switched.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-asks'] });
     this.#matchTheme();
@@ -108,7 +109,9 @@ class PaxosDiagram extends HTMLElement {
     } catch (error) {
       const { message } = /** @type {Error} */ (error);
       [this.#drawn, this.#shown] = [[], ''];
-      this.#place.replaceChildren(make('p', { role: 'status' }, `There is no diagram: ${message}.`));
+      this.#place.replaceChildren(
+        make('p', { role: 'status' }, t('There is no diagram: {reason}.', { reason: message })),
+      );
     }
   }
 

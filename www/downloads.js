@@ -1,7 +1,8 @@
 // @ts-check
 // Saves the shown run as files, with diagrams in the page's theme.
 
-import { exported } from './run-files.js';
+import { t } from './i18n.js';
+import { exported, sentences } from './run-files.js';
 import { save } from './save.js';
 
 /** Pixels for each unit of the drawing: sharp also when it is printed. */
@@ -33,7 +34,7 @@ async function picture(/** @type {string} */ svg) {
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     const blob = await new Promise(done => canvas.toBlob(done, 'image/png'));
-    if (!blob) throw new Error('the diagram is too large for a PNG: choose the SVG');
+    if (!blob) throw new Error(t('the diagram is too large for a PNG: choose the SVG'));
     return blob;
   } finally {
     URL.revokeObjectURL(address);
@@ -54,17 +55,19 @@ export async function take(format, view) {
   const theme = isFixed ? picked : matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
   const isDiagram = format === 'png' || format === 'svg';
   const hasTheme = isDiagram && (isFixed || format === 'png');
-  if (isDiagram)
-    notes.push(
-      ` It ${hasTheme ? `is ${theme}` : 'follows the reader’s system theme'}. To match your post, set Theme in the ⋯ menu first.`,
-    );
+  if (isDiagram) {
+    const fixed = theme === 'dark' ? t('It is dark.') : t('It is light.');
+    notes.push(hasTheme ? fixed : t('It follows the reader’s system theme.'));
+    notes.push(t('To match your post, set Theme in the ⋯ menu first.'));
+  }
   for (const { name, mediaType, text, note } of files) {
     const png = format === 'png';
     const shown = png ? name.replace(/\.svg$/, '.png') : name;
     const content = hasTheme ? themed(text, theme) : text;
     save(shown, png ? await picture(content) : new Blob([content], { type: mediaType }));
     names.push(shown);
-    if (note) notes.push(` Note: ${note}.`);
+    if (note) notes.push(t('Note: {note}.', { note }));
   }
-  return { name: names[0], says: `Saved ${names.join(' and ')}.${notes.join('')}` };
+  const saved = names.reduce((list, last) => t('{list} and {last}', { list, last }));
+  return { name: names[0], says: sentences(t('Saved {files}.', { files: saved }), ...notes) };
 }

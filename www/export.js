@@ -3,16 +3,17 @@
 
 import './destinations.js';
 import { take } from './downloads.js';
+import { mark, t } from './i18n.js';
 import { shown } from './run-files.js';
 
 const FORMATS = [
-  ['svg', 'Timed diagram, SVG'],
-  ['png', 'Timed diagram, PNG'],
+  ['svg', mark('Timed diagram, SVG')],
+  ['png', mark('Timed diagram, PNG')],
   ['mermaid', 'Mermaid'],
-  ['shiviz', 'ShiViz log'],
-  ['itf', 'ITF trace'],
-  ['tla', 'TLA+ model'],
-  ['scenario', 'Scenario'],
+  ['shiviz', mark('ShiViz log')],
+  ['itf', mark('ITF trace')],
+  ['tla', mark('TLA+ model')],
+  ['scenario', mark('Scenario')],
 ];
 
 /** Formats that speak of ballots, which first-vote-wins and programs do not have. */
@@ -29,13 +30,13 @@ customElements.define('paxos-export', class extends HTMLElement {
       if (['first-vote', 'program'].includes(protocol) && WITH_BALLOTS.includes(format)) continue;
       const button = document.createElement('button');
       button.type = 'button';
-      button.textContent = label;
+      button.textContent = t(label);
       button.addEventListener('click', async () => {
-        said.textContent = 'Exporting…';
+        said.textContent = t('Exporting…');
         try {
           said.textContent = (await take(format, ['svg', 'png'].includes(format) ? 'cluster' : undefined)).says;
         } catch (error) {
-          said.textContent = `The export failed: ${error.message}.`;
+          said.textContent = t('The export failed: {reason}.', { reason: error.message });
         }
       });
       actions.append(button);

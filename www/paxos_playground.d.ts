@@ -586,6 +586,8 @@ export interface Scenario {
   table?: boolean;
   /** The picture that figures, embeds and SVG exports show. */
   view?: View;
+  /** The language of figures, embeds and exports, as a tag such as `zh`. */
+  lang?: string;
   /** Notes that stay with their events, in place of `notes`. `start` and `end` trim what figures and embeds show. */
   narration?: {
     title?: string;
@@ -1060,6 +1062,18 @@ export interface ViewOptions {
   width?: number;
 }
 
+/** The option of all formats but `itf`, `shiviz` and `tla`. */
+export interface LanguageOptions {
+  /** The language of captions and labels, such as `zh` or `zh-CN`. Default: the scenario's `lang`, or else English. */
+  lang?: string;
+}
+
+/**
+ * Downloads a language, which a browser must do before `Cluster.export` can use it. Node.js loads it on demand. Rejects
+ * if there is no such translation.
+ */
+export function loadLanguage(tag: string): Promise<void>;
+
 /** An exported file. */
 export interface ExportFile {
   /** A file name that is safe on any system. */
@@ -1158,7 +1172,7 @@ export class Cluster {
    * in the `playground` at that URL, if one is given. If the cluster has not started, `html`, `svg-animated`, `text` and
    * the views of `svg` show the whole scenario.
    */
-  export(format: ExportFormat | "html" | "text", options?: { playground?: string | URL } & ViewOptions): ExportFile[];
+  export(format: ExportFormat | "html" | "text", options?: { playground?: string | URL } & ViewOptions & LanguageOptions): ExportFile[];
   /**
    * Returns a scenario that replays the run so far, event by event. Your commands go in `asked` and the outcome in
    * `expect`. If the run is paused partway through an instant, the replay finishes that instant. Throws an `Error` if

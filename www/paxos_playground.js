@@ -3,10 +3,12 @@
 // Importing it loads the core, so that all that is here works at once. Who only checks imports
 // check.js, which loads it when it is needed, in a worker.
 
+import { exportLanguage, inLanguage } from "./catalogs.js";
 import { complaint, textOf } from "./check.js";
 import { guarded, load } from "./core.js";
-import { Cluster as Core, Export } from "./paxos_core.js";
+import { Cluster as Core, Export, language_of, set_catalog } from "./paxos_core.js";
 
+export { loadLanguage } from "./catalogs.js";
 export { check } from "./check.js";
 export { conform } from "./conform.js";
 
@@ -15,11 +17,14 @@ await load();
 /** A cluster without a picture. */
 export class Cluster {
   #core;
+  /** @type {string | undefined} The language that the scenario names. */
+  #language;
 
   constructor(scenario) {
     const text = textOf(scenario);
     try {
       this.#core = guarded(() => new Core(text));
+      this.#language = guarded(() => language_of(text));
     } catch (error) {
       throw complaint(error.message, scenario);
     }
@@ -131,8 +136,10 @@ export class Cluster {
     return this.#ask((core) => core.counts(String(process), from, to));
   }
 
-  export(format, { playground, view, width } = {}) {
-    return this.#ask((core) => core.export(new Export(String(format), playground?.toString(), view?.toString(), width)));
+  export(format, { playground, view, width, lang } = {}) {
+    const language = exportLanguage(String(format), lang, this.#language);
+    const options = () => new Export(String(format), playground?.toString(), view?.toString(), width);
+    return this.#ask((core) => inLanguage(set_catalog, language, () => core.export(options())));
   }
 
   scenario() {

@@ -110,9 +110,9 @@ async function finishSearch(check, caller, begun) {
 /**
  * @param {any} run
  * @param {Caller} caller
- * @param {{ format?: string, url?: string, view?: string, width?: number }} options
+ * @param {{ format?: string, url?: string, view?: string, width?: number, catalog?: string }} options
  */
-async function finishRun(run, caller, { format, url, view, width }) {
+async function finishRun(run, caller, { format, url, view, width, catalog }) {
   if (typeof format === 'string') run.stopFor(format);
   /** @type {object[]} */
   const events = [];
@@ -131,7 +131,7 @@ async function finishRun(run, caller, { format, url, view, width }) {
   const end = JSON.parse(run.summary());
   if (format === undefined) return { events, end };
   if (end.limit) throw new Error(end.limit);
-  return JSON.parse(core.guarded(() => run.export(format, url, view, width)));
+  return JSON.parse(core.guarded(() => run.export(format, url, view, width, catalog)));
 }
 
 /**

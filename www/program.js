@@ -108,7 +108,7 @@ async function start(kind, program, given, onProgress = () => {}) {
     throw new TypeError('program must be the contents of a file, not its name');
   const isSearch = kind === 'check' || kind === 'test';
   for (const [key, value] of Object.entries(options)) {
-    if (kind === 'export' && ['format', 'view', 'width'].includes(key)) continue;
+    if (kind === 'export' && ['format', 'view', 'width', 'catalog'].includes(key)) continue;
     if (value === undefined || (key === 'property' && isSearch)) continue;
     if (kind === 'test' && ['maxStates', 'maxMemory', 'shortest'].includes(key))
       throw new Error(`${key} is an option of checkProgram, not of testProgram`);
@@ -158,5 +158,23 @@ export const runProgram = (program, options) => start('run', program, options);
  * @param {string} format
  * @param {Record<string, any>} [options]
  */
-export const exportProgram = (program, format, options) =>
-  start('export', program, { ...options, format: String(format) });
+export async function exportProgram(program, format, options) {
+  const { catalogOf, exportLanguage, loadLanguage } = await import('./catalogs.js');
+  const { lang, ...others } = options ?? {};
+  const language = exportLanguage(String(format), lang, languageOf(program));
+  await loadLanguage(language);
+  return start('export', program, { ...others, format: String(format), catalog: catalogOf(language) });
+}
+
+/**
+ * Returns the language that a program's scenario names, if it has a scenario.
+ * @param {any} program
+ * @returns {string | undefined}
+ */
+function languageOf(program) {
+  try {
+    return (typeof program === 'string' ? JSON.parse(program) : program).lang;
+  } catch {
+    return undefined;
+  }
+}

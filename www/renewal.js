@@ -1,5 +1,7 @@
 // Says that a newer build is ready. Loaded when there is one.
 
+import { t } from './i18n.js';
+
 function button(text, act) {
   const made = document.createElement('button');
   made.type = 'button';
@@ -27,7 +29,7 @@ export function tell(registration) {
   const sheet = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: './renewal.css' });
   document.head.append(sheet);
   const text = document.createElement('p');
-  text.textContent = 'A new version is ready.';
+  text.textContent = t('A new version is ready.');
   const box = document.createElement('div');
   box.className = 'renewal';
   box.setAttribute('role', 'status');
@@ -41,6 +43,6 @@ export function tell(registration) {
   };
   // It is read out if it changes, and not if it comes as it is.
   setTimeout(() => {
-    box.append(text, button('Reload', () => take(registration)), button('Later', later));
+    box.append(text, button(t('Reload'), () => take(registration)), button(t('Later'), later));
   }, 100);
 }

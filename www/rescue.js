@@ -13,6 +13,9 @@
     ? root.dataset.keeps === "true"
     : !["embed", "scenario", "autoplay", "present"].some((name) => asked.has(name)));
 
+  /** @type {(source: string, values?: { reason: string }) => string} */
+  const t = (source, values) => window.paxosTranslate?.(source, values) ?? source.replace("{reason}", () => values.reason);
+
   const store = (act) => { try { return act(window.localStorage); } catch { return null; } };
 
   // To where nothing was put aside before, as crates/ui/src/app/built_in/session/storage.rs does: whether it is there now.
@@ -82,35 +85,35 @@
     // An open dialog would be above it.
     for (const dialog of document.querySelectorAll("dialog[open]")) dialog.close();
     for (const child of document.body.children) child.inert = true;
-    const area = element("textarea", { readonly: "", rows: "6", "aria-label": "Report", hidden: "" });
+    const area = element("textarea", { readonly: "", rows: "6", "aria-label": t('Report'), hidden: "" });
     area.value = report;
     const said = element("p", { role: "status" });
     const copy = async () => {
       try {
         await navigator.clipboard.writeText(report);
-        said.textContent = "Report copied.";
+        said.textContent = t('Report copied.');
       } catch {
         area.hidden = false;
         area.focus();
         area.select();
-        said.textContent = "Copy the report from here.";
+        said.textContent = t('Copy the report from here.');
       }
     };
     const button = (name, click, kind = {}) => element("button", { type: "button", ...kind, click }, name);
     const plain = () => location.assign(location.pathname);
-    const first = button(kept ? "Reload with the last session" : "Reload",
+    const first = button(kept ? t('Reload with the last session') : t('Reload'),
       mine ? plain : () => location.reload(), { class: "primary" });
-    const afresh = mine ? [button("Start fresh", () => { aside(); plain(); })] : [];
+    const afresh = mine ? [button(t('Start fresh'), () => { aside(); plain(); })] : [];
     const box = element("div", { class: "rescue", role: "alertdialog", "aria-modal": "true", "aria-labelledby": "rescue-title", "aria-describedby": "rescue-text" },
       element("div", {},
-        element("h2", { id: "rescue-title" }, "Something went wrong inside the playground"),
+        element("h2", { id: "rescue-title" }, t('Something went wrong inside the playground')),
         element("p", { id: "rescue-text" }, lost
-          ? "The saved session crashes the page as soon as it opens. The page will open without it, and you can save it from Recovered sessions under Scenarios."
-          : "This is a bug in the playground, not in Paxos. " + (kept
-            ? "Your work up to a moment ago is saved."
-            : mine ? "This browser did not save your work." : "Reload to start again.")),
+          ? t('The saved session crashes the page as soon as it opens. The page will open without it, and you can save it from Recovered sessions under Scenarios.')
+          : kept ? t('This is a bug in the playground, not in Paxos. Your work up to a moment ago is saved.')
+            : mine ? t('This is a bug in the playground, not in Paxos. This browser did not save your work.')
+              : t('This is a bug in the playground, not in Paxos. Reload to start again.')),
         element("p", { class: "what" }, message),
-        element("div", { class: "actions" }, first, ...afresh, button("Copy the report", copy)),
+        element("div", { class: "actions" }, first, ...afresh, button(t('Copy the report'), copy)),
         said, area));
     document.body.append(box);
     // Nobody in the page around it is to be torn away from what they read.
@@ -128,8 +131,8 @@
     }
     const place = document.querySelector("#front .loads");
     if (place && error?.whileLoading) {
-      place.replaceChildren("The playground could not be loaded: " + error.message + " ",
-        element("button", { type: "button", click: () => location.reload() }, "Try again"));
+      place.replaceChildren(t('The playground could not be loaded: {reason}', { reason: error.message }), " ",
+        element("button", { type: "button", click: () => location.reload() }, t('Try again')));
       place.setAttribute("role", "alert");
     }
   };

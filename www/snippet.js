@@ -3,13 +3,15 @@
 // value in quotes, no line is empty, and there are no braces; a scenario of one's own is the text of a
 // link. script/test-snippets tries it.
 
+import { t } from './i18n.js';
+
 const TITLE = 'Paxos Playground';
 
 /** How high a frame is that says nothing of itself, in CSS pixels, for a column of 680. */
 const HEIGHTS = { minimal: 640, full: 890, none: 420 };
 
 /** How an embed is unless its author says otherwise. */
-export const USUAL = { controls: 'minimal', theme: 'auto', speed: '1', autoplay: false, predict: false };
+export const USUAL = { controls: 'minimal', theme: 'auto', speed: '1', lang: '', autoplay: false, predict: false };
 
 // A title may be somebody else's: an empty line would end the tag in Markdown, and with two braces, or one and a
 // percent sign, Hugo and Jekyll's Liquid would run it as a command of theirs.
@@ -21,7 +23,7 @@ const tag = (name, attributes) =>
 
 /** What is not as it is anyway, as attributes of the element and as parameters of the page. */
 export function choices(chosen) {
-  const list = ['controls', 'theme', 'speed'].filter(name => chosen[name] !== USUAL[name]).map(name => [name, chosen[name]]);
+  const list = ['controls', 'theme', 'speed', 'lang'].filter(name => chosen[name] !== USUAL[name]).map(name => [name, chosen[name]]);
   return [...list, ...['autoplay', 'predict'].filter(name => chosen[name]).map(name => [name, ''])];
 }
 
@@ -40,11 +42,21 @@ export function address({ id, link }, base, parameters = []) {
   return url.href;
 }
 
+/**
+ * The text that stands for the element's picture. The picture of a scenario in JSON is not a link.
+ * @param {{ title: string, description?: string, json?: string }} what
+ */
+function altText({ title, description, json }) {
+  if (!description) return json ? title : t('{title}: open it in the Paxos Playground', { title });
+  const sentence = /[.?!。？！]$/.test(title) ? title : t('{sentence}.', { sentence: title });
+  return t('{sentence} {next}', { sentence, next: description });
+}
+
 /** The element, and what is shown where it cannot be. */
 function element(what, chosen, base) {
-  const { id, json, title } = what;
+  const { id, json } = what;
   const picture = what.picture ?? new URL(id ? `./scenario/${encodeURIComponent(id)}-still.svg` : './preview.svg', base).href;
-  const image = `${tag('img', [['src', picture], ['alt', what.description ? `${title}${/[.?!]$/.test(title) ? '' : '.'} ${what.description}` : `${title}: open it in the ${TITLE}`], ['width', '600'], ['loading', 'lazy']])} />`;
+  const image = `${tag('img', [['src', picture], ['alt', altText(what)], ['width', '600'], ['loading', 'lazy']])} />`;
   // No address shows what stands inside.
   const inside = json ? [
     '<script type="application/json">',
@@ -52,8 +64,8 @@ function element(what, chosen, base) {
     // a command.
     json.trim().replaceAll('<', '\\u003c').replace(/\{(?=[{%])/g, '\\u007b'),
     '</script>',
-    image.replace(`: open it in the ${TITLE}`, ''),
-  ] : [`${tag('a', [['href', address(what, base)]])}>${image}</a>`];
+    image,
+  ] : [`${tag('a', [['href', address(what, base, chosen.lang ? [['lang', chosen.lang]] : [])]])}>${image}</a>`];
   return [
     `${tag('script', [['async', ''], ['src', new URL('./embed.js', base).href]])}></script>`,
     `${tag('paxos-playground', [...which(what), ...choices(chosen)])}>`,

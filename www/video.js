@@ -1,6 +1,7 @@
 // The part of the dialog Share that saves a run as a video. What makes one, film.js, is loaded when the first is asked
 // for.
 
+import { mark, t } from './i18n.js';
 import { make, withFilm } from './run-files.js';
 import { save } from './save.js';
 
@@ -11,7 +12,7 @@ const BITRATE = 2_500_000;
 /** In order of preference: more sites accept MP4 than WebM. In real-time mode, an H.264 encoder drops frames. */
 const CODECS = [['avc', 'avc1.42001f', 'mp4', 'quality'], ['vp9', 'vp09.00.31.08', 'webm', 'realtime'], ['vp8', 'vp8', 'webm', 'realtime']];
 /** What is there to choose from, and whether it is the whole run. */
-const PARTS = [['the whole run', true], ['up to this moment', false]];
+const PARTS = [[mark('the whole run'), true], [mark('up to this moment'), false]];
 
 /** WebKit on Linux takes the whole page down when it is asked what it can encode. */
 const FALLS_OVER = /Linux.* AppleWebKit(?!.*Chrome)/.test(navigator.userAgent);
@@ -41,16 +42,17 @@ async function film(whole, codec, signal, tell) {
     }
     const name = `${film.stem}.${codec.container}`;
     save(name, video);
-    return `Saved ${name}: ${Math.round(film.duration / 1000)} seconds, ${(video.size / 1e6).toFixed(1)} MB.`;
+    const [seconds, size] = [Math.round(film.duration / 1000), (video.size / 1e6).toFixed(1)];
+    return t('Saved {name}: {seconds} seconds, {size} MB.', { name, seconds, size });
   }, whole);
 }
 
 /** The controls; `say` tells the reader something. */
 export function videoControls(say) {
-  const part = make('select', { 'aria-label': 'Part of the run' }, ...PARTS.map(([label]) => make('option', {}, label)));
-  const start = make('button', { type: 'button' }, 'Save as video');
-  const done = make('progress', { max: '1', value: '0', 'aria-label': 'Video' });
-  const cancel = make('button', { type: 'button' }, 'Cancel video');
+  const part = make('select', { 'aria-label': t('Part of the run') }, ...PARTS.map(([label]) => make('option', {}, t(label))));
+  const start = make('button', { type: 'button' }, t('Save as video'));
+  const done = make('progress', { max: '1', value: '0', 'aria-label': t('Video') });
+  const cancel = make('button', { type: 'button' }, t('Cancel video'));
   const idle = [start, part];
   const controls = make('div', { class: 'actions' }, ...idle);
   let recording;
@@ -58,9 +60,9 @@ export function videoControls(say) {
     if (!codec) {
       start.setAttribute('aria-disabled', 'true');
       start.setAttribute('aria-describedby', 'no-video');
-      controls.replaceChildren(start, make('span', { id: 'no-video' }, 'This browser cannot encode video.'));
+      controls.replaceChildren(start, make('span', { id: 'no-video' }, t('This browser cannot encode video.')));
     } else if (codec.container === 'webm') {
-      idle.push(make('span', {}, 'This browser cannot encode MP4, and Medium and Substack may refuse its WebM.'));
+      idle.push(make('span', {}, t('This browser cannot encode MP4, and Medium and Substack may refuse its WebM.')));
       controls.replaceChildren(...idle);
     }
     return codec;
@@ -72,12 +74,12 @@ export function videoControls(say) {
     done.value = 0;
     controls.replaceChildren(done, cancel);
     cancel.focus();
-    say('Encoding the video…');
+    say(t('Encoding the video…'));
     try {
       const whole = PARTS[part.selectedIndex][1];
       say(await film(whole, known, recording.signal, share => { done.value = share; }));
     } catch (error) {
-      say(recording.signal.aborted ? 'The video was canceled.' : `The video export failed: ${error.message}.`);
+      say(recording.signal.aborted ? t('The video was canceled.') : t('The video export failed: {reason}.', { reason: error.message }));
     }
     recording = undefined;
     const had = controls.contains(document.activeElement);

@@ -31,7 +31,7 @@ if (!NPM_BUILD) {
     outfile: file,
     allowOverwrite: true,
     bundle: true,
-    external: ['./run-files.js'],
+    external: ['./i18n.js', './run-files.js'],
     minify: true,
     format: 'esm',
     target: TARGET,

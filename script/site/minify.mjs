@@ -15,7 +15,7 @@ import { TARGET } from './browsers.mjs';
 import { folder } from './folder.mjs';
 
 /** Files that others read: their names are what a stack trace shows, and a bundler makes them small itself. */
-const MODULE = /^(paxos_playground|check|checker|core|loader|search|program|program-jobs|program-worker)\.js$/;
+const MODULE = /^(paxos_playground|catalogs|check|checker|core|loader|search|program|program-jobs|program-worker)\.js$/;
 
 const esbuild = process.env.NPM_BUILD
   ? createRequire(join(process.env.NPM_BUILD, 'package.json'))('esbuild')

@@ -8,6 +8,7 @@ import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 
+import './catalogs.mjs';
 import { folder } from './folder.mjs';
 
 const { NPM_BUILD, TRUNK_PROFILE } = process.env;
@@ -33,6 +34,17 @@ if (NPM_BUILD) {
     // Only the asynchronous loader reads it.
     define: { 'import.meta.url': 'undefined' },
   });
+  require('esbuild').buildSync({
+    ...options,
+    entryPoints: [join(folder, 'node/catalogs.js')],
+    outfile: join(folder, 'node/catalogs.cjs'),
+    format: 'cjs',
+    bundle: true,
+    minifyWhitespace: true,
+    external: ['./languages.cjs'],
+    // Only the asynchronous loader reads it.
+    define: { 'import.meta.url': 'undefined' },
+  });
   const command = join(folder, 'node/cli.js');
   require('esbuild').buildSync({
     ...options,
@@ -42,7 +54,7 @@ if (NPM_BUILD) {
     bundle: true,
     // Otherwise comments would name the folders of this machine.
     minifyWhitespace: true,
-    external: ['./core.cjs', './site.cjs', './program.js'],
+    external: ['./catalogs.js', './core.cjs', './site.cjs', './program.js'],
     nodePaths: [join(NPM_BUILD, 'node_modules')],
   });
   chmodSync(command, 0o755);

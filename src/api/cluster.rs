@@ -3,8 +3,10 @@
 use std::cell::Cell;
 use std::ops::Range;
 
+use paxos_playground::base::i18n::language;
 use paxos_playground::export::{ExportError, Format, export as files};
 use paxos_playground::record::{Record, Snapshot, counts};
+use paxos_playground::scenario::text::recaption;
 use paxos_playground::scenario::{Asked, Limit, Meter, Scenario, limits};
 use paxos_playground::scenario::{Authoring, Played};
 use paxos_playground::simulation as world;
@@ -135,7 +137,8 @@ impl Cluster {
         // An animation or a view of a cluster that has not started would be empty, so it shows the whole scenario.
         let has_started = self.forgotten + self.events.len() > 0 || self.world.now() > Millis(0);
         let played = if export.is_whole(self.authoring.chosen_view()) && !has_started {
-            Played::of(self.scenario.clone())?.authored(self.authoring.clone())
+            let (scenario, authoring) = self.captioned();
+            Played::of(scenario)?.authored(authoring)
         } else {
             self.played(export.name())?
         };
@@ -160,10 +163,19 @@ impl Cluster {
             }
             .into());
         }
-        let (scenario, asked) = (self.scenario.clone(), self.asked.clone());
+        let ((scenario, authoring), asked) = (self.captioned(), self.asked.clone());
         let limit = Limit::default();
         let played = Played::with(limit, scenario, asked, self.world.now())?;
-        Ok(played.authored(self.authoring.clone()))
+        Ok(played.authored(authoring))
+    }
+
+    /// Returns the scenario with a text script's captions in the current language. It was compiled in English.
+    fn captioned(&self) -> (Scenario, Authoring) {
+        let (mut scenario, mut authoring) = (self.scenario.clone(), self.authoring.clone());
+        if language() != "en" {
+            recaption(&mut scenario, &mut authoring);
+        }
+        (scenario, authoring)
     }
 
     /// Drops the events so far, to free their memory. Later events keep their indices.

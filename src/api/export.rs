@@ -1,7 +1,8 @@
 //! The JavaScript bindings that turn a *session* into files for other tools, or into video frames. A session is the
 //! user's runs, as the web page saves them.
 
-use paxos_playground::export::{self, Chart, ExportFile, Format, Options, Target};
+use paxos_playground::base::t;
+use paxos_playground::export::{self, Chart, ExportError, ExportFile, Format, Options, Target};
 use paxos_playground::history::{Run, Session};
 use paxos_playground::scenario::{Played, View};
 use serde::Serialize;
@@ -89,6 +90,15 @@ pub fn chart_styles() -> Vec<String> {
     Chart::sheets().into()
 }
 
+/// Converts an error for JavaScript, which cannot tell its kind from a translated message.
+fn thrown(why: ExportError) -> JsError {
+    let error = JsError::new(&why.to_string());
+    if matches!(why, ExportError::TooLong { .. }) {
+        let _ = js_sys::Reflect::set(&error.clone().into(), &"isTooLong".into(), &true.into());
+    }
+    error
+}
+
 /// Exports a recorded run, and converts the files for JavaScript.
 pub fn files(export: &Export, played: Played) -> Result<JsValue, JsError> {
     let options = Options {
@@ -96,7 +106,8 @@ pub fn files(export: &Export, played: Played) -> Result<JsValue, JsError> {
         view: export.view,
         width: export.width,
     };
-    let files = export::export_as(export.target, &played.with_view(export.view), &options)?;
+    let files = export::export_as(export.target, &played.with_view(export.view), &options)
+        .map_err(thrown)?;
     let file = |file: ExportFile| File {
         name: file.name,
         media_type: file.media_type,
@@ -131,10 +142,12 @@ impl Film {
             false => run.played()?,
         };
         if events.min(played.events().len()) == 0 {
-            return Err(JsError::new("nothing has happened yet: play the run first"));
+            return Err(JsError::new(t!(
+                "nothing has happened yet: play the run first"
+            )));
         }
         Ok(Self {
-            film: export::Film::of("a video", &played, events)?,
+            film: export::Film::of("a video", &played, events).map_err(thrown)?,
             stem: export::stem_of(&played),
         })
     }

@@ -11,6 +11,7 @@ import { gunzipSync } from 'node:zlib';
 // @ts-expect-error: only the build has this package.
 import sirv from 'sirv';
 
+import { exportLanguage, inLanguage } from './catalogs.js';
 import loadCore from './core.cjs';
 import { copySite, SITE } from './site.cjs';
 
@@ -19,7 +20,8 @@ const NATIVE = 'the native command `paxos`, which manual/command-line.html in th
 const HELP = `Usage:
   paxos-playground [--port N]     serve the playground and its manual on 127.0.0.1 (default port: 8080)
   paxos-playground copy DIR       write the playground into a folder, for any static host
-  paxos-playground export FILE --as FORMAT [--view VIEW] [--width PX] [--out PATH] [--seed N] [--playground URL]
+  paxos-playground export FILE --as FORMAT [--view VIEW] [--width PX] [--lang TAG] [--out PATH] [--seed N]
+                                  [--playground URL]
                                   export a text script, a scenario, a program (.js), standard input (-)
                                   or a built-in scenario, to standard output or to PATH
 
@@ -90,15 +92,23 @@ async function read(file) {
  * @param {Values} values
  * @returns {Promise<{ name: string, text: string, note?: string | null }[]>}
  */
-async function exported(file, { as, seed, playground, view, width: typed }) {
+async function exported(file, { as, seed, playground, view, width: typed, lang }) {
   const [text, core] = [await read(file), loadCore()];
   const width = typed === undefined ? undefined : Number(typed.replace(/px$/, ''));
   if (!core.is_program(file, text)) {
-    return core.export_source(text, new core.Export(as, playground, view, width), seed && BigInt(seed));
+    return inLanguage(core.set_catalog, exportLanguage(String(as), lang, core.language_of(text)), () =>
+      core.export_source(text, new core.Export(as, playground, view, width), seed && BigInt(seed)),
+    );
   }
   if (playground) throw new Error('--playground does not support programs');
   const { exportProgram } = await import('./program.js');
-  const options = { name: file, ...(seed && { seed: Number(seed) }), ...(view && { view }), ...(typed && { width }) };
+  const options = {
+    name: file,
+    lang,
+    ...(seed && { seed: Number(seed) }),
+    ...(view && { view }),
+    ...(typed && { width }),
+  };
   return [await exportProgram(text, /** @type {any} */ (as), /** @type {any} */ (options))];
 }
 
@@ -127,7 +137,7 @@ async function exportFile(values, file) {
 const COMMANDS = {
   serve: { run: serve, options: ['port'] },
   copy: { run: copy, operand: 'folder', options: [] },
-  export: { run: exportFile, operand: 'file', options: ['as', 'view', 'width', 'out', 'seed', 'playground'] },
+  export: { run: exportFile, operand: 'file', options: ['as', 'view', 'width', 'lang', 'out', 'seed', 'playground'] },
 };
 
 async function main(/** @type {string[]} */ args) {

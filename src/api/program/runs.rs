@@ -1,6 +1,7 @@
 //! The JavaScript bindings that run a user's program in the simulator. Results are JSON, as on the command line.
 
 use js_sys::Function;
+use paxos_playground::base::i18n::set_catalog;
 use paxos_playground::export::{Options, Target};
 use paxos_program::{Playback, ProgramFile};
 use serde_json::json;
@@ -50,18 +51,22 @@ impl ProgramRun {
         to_json(&self.0.summary())
     }
 
-    /// Exports the run as a file.
+    /// Exports the run as a file, in the language of a compiled `catalog`, or else in English.
     pub fn export(
         &self,
         format: &str,
         url: Option<String>,
         view: Option<String>,
         width: Option<f64>,
+        catalog: Option<String>,
     ) -> Result<String, JsValue> {
         let target = Target::parse(format).map_err(JsError::from)?;
         let options = Options::parse(target, url.as_deref(), view.as_deref(), width);
         let options = options.map_err(|why| JsError::new(&why))?;
-        let file = self.0.export_with(format, &options).map_err(thrown)?;
+        set_catalog(&catalog.unwrap_or_default());
+        let file = self.0.export_with(format, &options);
+        set_catalog("");
+        let file = file.map_err(thrown)?;
         Ok(to_json(
             &json!({"name": file.name, "mediaType": file.media_type, "text": file.text, "note": file.note}),
         ))
