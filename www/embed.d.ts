@@ -30,6 +30,8 @@ export interface PaxosPlaygroundAttributes {
   autoplay?: boolean | "" | "true" | "false";
   /** Shows a diagram in place of the cluster, whatever the script says. */
   view?: "cluster" | "sequence" | "lanes" | "log";
+  /** The language, such as `zh`, unless the script names one. Default: that of the surrounding page. */
+  lang?: string | undefined;
   /** Turns on quiz mode, which asks the reader to predict key events. `"false"` turns this off. */
   predict?: boolean | "" | "true" | "false";
 }

@@ -23,6 +23,8 @@
   /** A frame is scaled down to fit, but not below this. */
   const SMALLEST = 0.4;
   const TITLE = 'Paxos Playground';
+  /** A language's tag, an English text and its translation. script/site/catalogs.mjs fills it in. */
+  const TRANSLATIONS = ['%TRANSLATIONS%'];
   const EVENTS = new Set(['ready', 'event', 'chosen', 'learned', 'violation', 'error']);
 
   /**
@@ -266,7 +268,7 @@
   }
 
   class PaxosPlayground extends HTMLElement {
-    static observedAttributes = ['scenario', 'code', 'link', 'compare', 'base', 'controls', 'theme', 'speed', 'autoplay', 'predict', 'view'];
+    static observedAttributes = ['scenario', 'code', 'link', 'compare', 'base', 'controls', 'theme', 'speed', 'autoplay', 'predict', 'view', 'lang'];
 
     /** For markdown.js, which finds the blocks that the element then plays. Not a public method. */
     static readBlock = readBlock;
@@ -408,10 +410,11 @@
       // No address shows what stands inside.
       const leads = this.#base && (text === null || this.hasAttribute('link'));
       const link = document.createElement(leads ? 'a' : 'span');
-      link.textContent = 'The playground did not load here.';
+      const t = english => TRANSLATIONS.find(([tag, source]) => source === english && this.#language().startsWith(tag))?.[2] ?? english;
+      link.textContent = t('The playground did not load here.');
       if (leads) {
         Object.assign(link, { target: '_blank', rel: 'noopener', href: this.#address(false) });
-        link.append(' Open it in its own page ↗');
+        link.append(' ', t('Open it in its own page ↗'));
       }
       // What the author wrote inside for this case goes before our own link.
       link.hidden = isShown || this.querySelector(':scope > :not(script)') !== null;
@@ -537,6 +540,7 @@
       if (this.#hasCode()) ask('code', link ? 'link' : this.getAttribute('code') ?? '');
       else if (scenario !== null && inside === null && !link) ask('scenario', scenario);
       if (this.hasAttribute('compare')) ask('compare', this.getAttribute('compare'));
+      if (!/^(en\b|$)/.test(this.#language())) ask('lang', this.#language());
       if (!embedded) return url.href;
       for (const name of ['controls', 'speed', 'view']) {
         if (this.hasAttribute(name)) ask(name, this.getAttribute(name));
@@ -545,6 +549,14 @@
       if (this.#asks()) ask('predict', '');
       ask('theme', this.#theme);
       return url.href;
+    }
+
+    /** The tag in the script's `lang` line or the scenario's field, or else that of the element or its page. */
+    #language() {
+      const own = /(?:^[^\w#/\n]*|")lang[\s:：="]+([\w-]+)\s*(["#/]|$)/im.exec(this.#content.text)?.[1];
+      // A figure has its live player in its shadow root.
+      const marked = this.closest('[lang]') ?? this.getRootNode().host?.closest?.('[lang]');
+      return (own ?? marked?.lang ?? '').toLowerCase().replace('_', '-');
     }
 
     #asks() {

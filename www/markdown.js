@@ -17,7 +17,7 @@
   const APP = '#root, #app, #__docusaurus, #__next, #___gatsby, #__nuxt';
   /** How long a block of a loaded page waits for hydration that may never come, in milliseconds. */
   const PATIENCE = 3000;
-  const OPTIONS = ['controls', 'theme', 'speed', 'autoplay', 'predict', 'view'];
+  const OPTIONS = ['controls', 'theme', 'speed', 'autoplay', 'predict', 'view', 'lang'];
   const TAG = Symbol.for('paxos-playground/markdown');
 
   const tag = document.currentScript ?? document.querySelector('script[src*="markdown.js"]');

@@ -30,6 +30,12 @@ const satteri = options => ({
   },
 });
 
+/** Returns the languages in Astro's option `i18n`, which Starlight also sets. */
+function languagesOf(/** @type {any} */ { locales = [], defaultLocale } = {}) {
+  const folders = Object.fromEntries(locales.map((/** @type {any} */ it) => [it.path ?? it, it.codes?.[0] ?? it]));
+  return { folders, site: folders[defaultLocale] ?? defaultLocale };
+}
+
 /** @param {import('./render.d.cts').Options} [options] */
 module.exports = function paxos(options = {}) {
   let staged = '';
@@ -41,7 +47,7 @@ module.exports = function paxos(options = {}) {
         staged = fileURLToPath(new URL('paxos-playground/', config.cacheDir));
         const place =
           command === 'dev' ? { outDir: fileURLToPath(config.publicDir), inline: true } : { outDir: staged };
-        const all = { ...place, base: config.base, ...options };
+        const all = { ...place, base: config.base, languages: languagesOf(config.i18n), ...options };
         const { processor } = config.markdown;
         if (processor?.name === 'satteri') processor.options.mdastPlugins.push(satteri(all));
         else if (processor?.name === 'unified') processor.options.remarkPlugins.push([remark, all]);

@@ -18,11 +18,14 @@ const PRIORITY = 5;
  * @param {import('./render.d.cts').Options} [options]
  */
 module.exports = function paxos(hexo, options = {}) {
+  const siteLanguage = () => [hexo.config.language].flat()[0];
+  const languageKey = () => JSON.stringify([options.lang, siteLanguage()]);
   const replaceFences = (/** @type {any} */ post) => {
     if (!/\.(md|markdown|mkd|mkdn|mdwn|mdtxt|mdtext)$/.test(post.source)) return;
-    const render = documentRenderer({ base: hexo.config.root, ...options, file: post.full_source });
+    const languages = { post: post.lang || post.language, site: siteLanguage() };
+    const render = documentRenderer({ base: hexo.config.root, languages, ...options, file: post.full_source });
     // Hexo stores these with the post, and does not render an unchanged post again.
-    const stored = { files: {}, needsPlayground: false };
+    const stored = { files: {}, needsPlayground: false, language: languageKey() };
     post.content = post.content.replace(FENCE, (/** @type {any[]} */ ...found) => {
       const [whole, prefix, , , info, body, offset, content] = found;
       if (!isFigure(info)) return whole;
@@ -36,6 +39,15 @@ module.exports = function paxos(hexo, options = {}) {
     post.paxos_playground = stored;
   };
   hexo.extend.filter.register('before_post_render', replaceFences, PRIORITY);
+
+  // Hexo renders a post without content again, in a filter with the priority 10.
+  const dropStalePosts = () => {
+    const isStale = (/** @type {any} */ { paxos_playground: stored }) =>
+      Object.keys(stored?.files ?? {}).length > 0 && stored.language !== languageKey();
+    const stale = ['Post', 'Page'].flatMap(name => hexo.model(name).toArray()).filter(isStale);
+    return Promise.all(stale.map(post => Object.assign(post, { content: undefined }).save()));
+  };
+  hexo.extend.filter.register('before_generate', dropStalePosts, PRIORITY);
 
   hexo.extend.generator.register('paxos-playground', (/** @type {any} */ { posts, pages }) => {
     const all = [...posts.toArray(), ...pages.toArray()].flatMap(post => post.paxos_playground ?? []);

@@ -45,7 +45,10 @@ module.exports = function paxos(md, options = {}) {
   const defaults = config && !options.outDir ? vitePress(config, figures) : { inline: isDevelopment() };
   // A token of its own keeps highlighters from adding their frames and buttons.
   md.core.ruler.push('paxos', (/** @type {any} */ { tokens, env }) => {
+    // Eleventy passes a page's data, and VitePress its locale.
+    const site = config?.site.locales?.[env?.localeIndex]?.lang ?? config?.site.lang ?? env?.page?.lang;
     const render = documentRenderer({
+      languages: { post: env?.frontmatter?.lang ?? env?.lang, site },
       ...defaults,
       ...options,
       file: env?.page?.inputPath ?? env?.filePath ?? env?.path,

@@ -23,8 +23,8 @@ function docusaurus() {
   return /** @type {Host} */ ({
     options: { base: `${BASE}/` },
     base: call(member(call('require', '@generated/docusaurus.config'), 'default', 'baseUrl', 'slice'), 0, -1),
-    emit: (source, { options: { base, live, playground }, needsPlayground }) => [
-      emit({ source, options: { base, live, playground } }),
+    emit: (source, { options: { base, live, playground, view, lang, pageLang }, needsPlayground }) => [
+      emit({ source, options: { base, live, playground, view, lang, pageLang } }),
       ...(needsPlayground ? [emit({})] : []),
     ],
   });
@@ -65,7 +65,8 @@ module.exports = function paxos(options = {}) {
     // Only mdsvex gives its files this field.
     const isSvelte = 'filename' in file;
     const host = isJsx && !options.outDir && !options.base ? hostOf(file) : { options: { inline: isDevelopment() } };
-    const render = documentRenderer({ ...host.options, ...options, file: file.path ?? file.filename });
+    const languages = { site: file.data?.compilerName && process.env.DOCUSAURUS_CURRENT_LOCALE };
+    const render = documentRenderer({ languages, ...host.options, ...options, file: file.path ?? file.filename });
     const visit = (/** @type {any} */ parent) =>
       parent.children?.forEach((/** @type {any} */ node, /** @type {number} */ index) => {
         const info = `${node.lang} ${node.meta ?? ''}`;

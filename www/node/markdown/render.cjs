@@ -4,6 +4,8 @@
 const { createHash } = require('node:crypto');
 const { readFileSync } = require('node:fs');
 
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
+const { findLanguage, inLanguage, requireLanguage } = require('../catalogs.cjs');
 const loadCore = require('../core.cjs');
 const { FOLDER, publish } = require('./publish.cjs');
 
@@ -13,6 +15,7 @@ const { FOLDER, publish } = require('./publish.cjs');
 const TYPES = {
   live: 'boolean',
   view: 'string',
+  lang: 'string',
   playground: 'string',
   outDir: 'string',
   base: 'string',
@@ -20,6 +23,7 @@ const TYPES = {
   line: 'number',
   first: 'boolean',
   inline: 'boolean',
+  pageLang: 'string',
 };
 
 const hash = (/** @type {string} */ text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
@@ -28,7 +32,9 @@ const hash = (/** @type {string} */ text) => createHash('sha256').update(text).d
 function checkOptions(options) {
   for (const [name, value] of Object.entries(options)) {
     if (!Object.hasOwn(TYPES, name)) {
-      throw new TypeError(`paxos-playground has no option "${name}", only live, view, playground, outDir and base.`);
+      throw new TypeError(
+        `paxos-playground has no option "${name}", only live, view, lang, playground, outDir and base.`,
+      );
     }
     if (value !== undefined && typeof value !== TYPES[name]) {
       throw new TypeError(`The option "${name}" of paxos-playground must be a ${TYPES[name]}.`);
@@ -73,9 +79,28 @@ function located(problem, source, { file, line: reported = 0 }) {
   return Object.assign(new Error(`${file ? `${file}:` : 'Line '}${line}: ${why}`), { file, line });
 }
 
+/**
+ * Returns the language of a figure. Only that of its page may lack a translation.
+ * @param {string} source
+ * @param {RenderOptions} options
+ */
+function languageOf(source, options) {
+  try {
+    const chosen = options.lang === undefined ? undefined : requireLanguage(options.lang);
+    return requireLanguage(loadCore().language_of(source) ?? chosen ?? findLanguage(options.pageLang) ?? 'en');
+  } catch (error) {
+    throw located(/** @type {Error} */ (error), source, options);
+  }
+}
+
 /** @type {typeof import('./render.d.cts').renderFigure} */
 function renderFigure(source, options = {}) {
   checkOptions(options);
+  return inLanguage(loadCore().set_catalog, languageOf(source, options), () => render(source, options));
+}
+
+/** @type {(source: string, options: RenderOptions) => import('./render.d.cts').RenderedFigure} */
+function render(source, options) {
   const { live = false, outDir, first = true, inline = false } = options;
   // A folder's URL is often written without its slash.
   const playground = options.playground?.replace(/^(\w+:\/\/[^?#]*\/[^/.?#]+)$/, '$1/');

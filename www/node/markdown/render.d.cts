@@ -4,6 +4,11 @@ export interface Options {
   live?: boolean;
   /** The picture of each figure, whatever its script says. `view=lanes` after a fence's language sets it for one. */
   view?: 'cluster' | 'sequence' | 'lanes' | 'log';
+  /**
+   * The language of each figure whose script names none, such as `zh`. `lang=zh` after a fence's language sets it for
+   * one. Default: the language of the post, or else of the site.
+   */
+  lang?: string;
   /** The URL of a hosted playground. Figures link to their run in it, and use its live player. */
   playground?: string;
   /** The folder that the site publishes as it is. Figures write their files into `paxos-playground/` in it. */
@@ -21,6 +26,8 @@ export interface RenderOptions extends Options {
   first?: boolean;
   /** Keeps the figure self-contained, so that `outDir` and `base` apply only to the live player. */
   inline?: boolean;
+  /** The page's language, for a figure without `lang`. If there is no such translation, the figure is in English. */
+  pageLang?: string;
 }
 
 export interface RenderedFigure {
