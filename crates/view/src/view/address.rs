@@ -1,7 +1,7 @@
 //! Parses the web page's URL: its query parameters, and its fragment, which may hold a *share link* (a whole run,
 //! encoded as text).
 
-use crate::base::hundredths;
+use crate::base::{hundredths, t};
 use crate::goals::{GOALS, Goal};
 use crate::protocol::{AnyMutation, Mutation};
 use crate::scenario::{Scenario, View, built_in, first};
@@ -126,10 +126,10 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "scenario" => match built_in(&value) {
                 Some(found) => scenario = Some(found),
                 None => {
-                    wanted.missing = Some(format!("There is no scenario “{shown}”."));
-                    wanted.complaints.push(format!(
-                        "Unknown scenario=“{shown}” in the URL. Showing “{}” instead.",
-                        wanted.scenario.title
+                    wanted.missing = Some(t!("There is no scenario “{shown}”."));
+                    wanted.complaints.push(t!(
+                        "Unknown scenario=“{shown}” in the URL. Showing “{title}” instead.",
+                        title = wanted.scenario.shown_title()
                     ));
                 }
             },
@@ -142,7 +142,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             }
             "controls" => match Controls::ALL.iter().find(|(_, word)| *word == value) {
                 Some(&(known, _)) => controls = known,
-                None => wanted.complaints.push(format!(
+                None => wanted.complaints.push(t!(
                     "Invalid controls=“{shown}” in the URL: use full, minimal or none."
                 )),
             },
@@ -173,26 +173,26 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
     match name {
         "theme" => match THEMES.iter().find(|theme| **theme == value) {
             Some(theme) => wanted.theme = Some(theme),
-            None => wanted.complaints.push(format!(
+            None => wanted.complaints.push(t!(
                 "Invalid theme=“{shown}” in the URL: use auto, light or dark."
             )),
         },
         // The page reads a valid view itself, because `Wanted` cannot gain a field.
-        "view" if View::named(value).is_none() => wanted.complaints.push(format!(
+        "view" if View::named(value).is_none() => wanted.complaints.push(t!(
             "Invalid view=“{shown}” in the URL: use cluster, sequence, lanes or log."
         )),
         "goal" => match GOALS.iter().find(|goal| goal.id == value) {
             Some(goal) => wanted.goal = Some(goal),
-            None => wanted.complaints.push(format!(
-                "Unknown goal=“{shown}” in the URL. The challenges are: {}.",
-                GOALS.map(|goal| goal.id).join(", ")
+            None => wanted.complaints.push(t!(
+                "Unknown goal=“{shown}” in the URL. The challenges are: {choices}.",
+                choices = GOALS.map(|goal| goal.id).join(", ")
             )),
         },
         "compare" => match AnyMutation::named(value) {
             Some(rule) => (wanted.compare, wanted.compare_any) = (rule.single(), Some(rule)),
-            None => wanted.complaints.push(format!(
-                "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {}.",
-                Mutation::ALL.map(Mutation::name).join(", ")
+            None => wanted.complaints.push(t!(
+                "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {choices}.",
+                choices = Mutation::ALL.map(Mutation::name).join(", ")
             )),
         },
         "autoplay" | "predict" | "present" => {
@@ -201,7 +201,7 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
                 "" | "true" | "1" => true,
                 "false" | "0" => false,
                 _ => {
-                    wanted.complaints.push(format!(
+                    wanted.complaints.push(t!(
                         "Invalid {name}=“{shown}” in the URL: use true, false or no value."
                     ));
                     return;
@@ -215,10 +215,10 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
         }
         "speed" => match crate::base::decimal(value) {
             Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
-            _ => wanted.complaints.push(format!(
-                "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",
-                hundredths(SLOWEST),
-                hundredths(FASTEST)
+            _ => wanted.complaints.push(t!(
+                "Invalid speed=“{shown}” in the URL: use a number from {least} to {most}.",
+                least = hundredths(SLOWEST),
+                most = hundredths(FASTEST)
             )),
         },
         _ => {}

@@ -6,7 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::{Phrase, ProcessId, shorten_name};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, ProcessId, shorten_name, t};
 use crate::simulation::{Fact, LossReason, Millis, Names, Setup};
 use crate::view::description::Described;
 use crate::view::element::{Element, class_if};
@@ -103,7 +104,10 @@ impl<'a, P: Described> Strip<'a, P> {
                 .length("height", scale.y(self.lanes()) - top)
                 .length("rx", 7.0);
             let ballot = self.names.ballot_text(band.ballot);
-            let name = format!("{ballot} {}", if band.votes { "votes" } else { "asks" });
+            let name = match band.votes {
+                true => t!("{ballot} votes"),
+                false => t!("{ballot} asks"),
+            };
             let wide = width(&name, 12.0);
             let has_room = from + 6.0 >= written && to - from > wide + 8.0;
             if has_room {
@@ -190,20 +194,20 @@ impl<'a, P: Described> Strip<'a, P> {
         let (vote, before) = match fact {
             Fact::Chosen { vote, before, .. } => (vote, before),
             Fact::Violated { invariant } => {
-                return Some(("wrong", format!("{} is violated", invariant.name())));
+                let invariant = translate(invariant.name());
+                return Some(("wrong", t!("{invariant} is violated")));
             }
-            Fact::Partitioned { .. } => return Some(("wrong", "partition".into())),
-            Fact::Cut { .. } => return Some(("wrong", "link cut".into())),
-            Fact::Healed { .. } => return Some(("healed", "healed".into())),
+            Fact::Partitioned { .. } => return Some(("wrong", t!("noun" @ "partition").into())),
+            Fact::Cut { .. } => return Some(("wrong", t!("link cut").into())),
+            Fact::Healed { .. } => return Some(("healed", t!("healed").into())),
             _ => return None,
         };
-        let (class, verb) = match before {
-            None => ("", "is chosen"),
-            Some(before) if before.value == vote.value => ("", "is chosen again"),
-            Some(_) => ("wrong", "is chosen too"),
-        };
         let value = self.names.value_text(vote.value);
-        Some((class, format!("“{value}” {verb}")))
+        Some(match before {
+            None => ("", t!("“{value}” is chosen")),
+            Some(before) if before.value == vote.value => ("", t!("“{value}” is chosen again")),
+            Some(_) => ("wrong", t!("“{value}” is chosen too")),
+        })
     }
 
     fn style(&self, stroke: &Stroke<P::Message>) -> Style {
@@ -219,6 +223,7 @@ impl<'a, P: Described> Strip<'a, P> {
         }
         let [full, brief] =
             [false, true].map(|it| P::label(&self.names, &stroke.message, it).to_string());
+        // A label starts with the message's name and a space in every language.
         let kind = full.split(' ').next().unwrap_or_default().to_owned();
         let mut texts = vec![full, brief];
         texts.extend((!style.reports_vote).then_some(kind));
@@ -427,21 +432,21 @@ pub fn sentence<P: Described>(
     last: &Fact<P>,
 ) -> String {
     let [start, end] = [stroke.start, stroke.end].map(|at| names.moment(Millis(at)));
-    let fate = match (stroke.fate, last) {
-        (Fate::Open, _) => format!("due at {end}"),
-        (Fate::Held, _) => "held".into(),
-        (Fate::Arrived, _) => format!("arrived at {end}"),
+    let route = route(names, stroke);
+    match (stroke.fate, last) {
+        (Fate::Open, _) => t!("{route}, sent at {start}, due at {end}"),
+        (Fate::Held, _) => t!("{route}, sent at {start}, held"),
+        (Fate::Arrived, _) => t!("{route}, sent at {start}, arrived at {end}"),
         (_, Fact::Lost { why, .. }) if *why == LossReason::ReceiverDown => {
-            format!("arrived at {end} while the receiver was down")
+            t!("{route}, sent at {start}, arrived at {end} while the receiver was down")
         }
-        (Fate::Lost, _) => "lost".into(),
-    };
-    format!("{}, sent at {start}, {fate}", route(names, stroke))
+        (Fate::Lost, _) => t!("{route}, sent at {start}, lost"),
+    }
 }
 
 /// Describes a message with its sender and receiver.
 pub(crate) fn route<P: Described>(names: &Names<P>, stroke: &Stroke<P::Message>) -> String {
     let (from, to) = (names.name(stroke.from), names.name(stroke.to));
     let message = Phrase(vec![names.message(&stroke.message)]);
-    format!("{message} from {from} to {to}")
+    t!("{message} from {from} to {to}")
 }

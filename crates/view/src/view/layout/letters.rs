@@ -2,6 +2,7 @@
 //!
 //! The widths are those of DejaVu Sans, which is wider than the other fonts that the page uses.
 
+use crate::base::i18n::language;
 use crate::base::{Phrase, Token, shorten};
 
 /// Returns the width of a text at this font size, in pixels.
@@ -12,6 +13,24 @@ pub fn width(text: &str, size: f64) -> f64 {
 /// Returns the width of a bold text at this font size, in pixels.
 pub fn bold_width(text: &str, size: f64) -> f64 {
     1.15 * width(text, size)
+}
+
+/// Returns whether a character is Chinese, Japanese or Korean, and so is as wide as two Latin letters.
+pub(crate) fn is_wide(c: char) -> bool {
+    matches!(c, '\u{2e80}'..='\u{d7ff}' | '\u{f900}'..='\u{faff}' | '\u{ff00}'..='\u{ff60}' | '\u{20000}'..='\u{3ffff}')
+}
+
+/// Returns the length of a text in *columns*: two for a wide character, and one for any other.
+#[inline(never)]
+pub(crate) fn columns(text: &str) -> usize {
+    text.chars().map(|c| 1 + usize::from(is_wide(c))).sum()
+}
+
+/// Returns how many characters of a text's average width fit in `room` columns.
+#[inline(never)]
+pub(crate) fn characters_in(room: usize, text: &str) -> usize {
+    // The room is `usize::MAX` beside a process without neighbors.
+    room.saturating_mul(text.chars().count()) / columns(text).max(1)
 }
 
 /// Shortens a text until it fits in `room` pixels in bold.
@@ -48,11 +67,17 @@ fn letter(c: char) -> f64 {
         'f' | 't' | 'r' | '(' | ')' | '[' | ']' | '-' | '!' | '/' => 0.42,
         's' | 'c' | 'z' | 'v' | 'x' | 'y' | 'k' => 0.6,
         'm' | 'M' | 'w' | 'W' | '@' | '%' | '…' | '—' | '→' => 1.0,
+        // East Asian fonts draw these at full width.
+        '“' | '”' | '‘' | '’' | '·'
+            if matches!(language().as_bytes(), [b'z', b'h', ..] | b"ja") =>
+        {
+            1.0
+        }
         '“' | '”' => 0.55,
         'A'..='Z' => 0.79,
         // Combining marks and invisible formatting characters.
         '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{206f}' => 0.0,
-        ' '..='\u{2fff}' => 0.65,
+        ' '..='\u{2e7f}' => 0.65,
         // East Asian characters and emoji.
         _ => 1.1,
     }

@@ -3,7 +3,7 @@
 //!
 //! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
-use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Roles, Value, shorten_name};
+use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Roles, Value, mark, shorten_name, t};
 use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::scenario::{About, View};
@@ -93,8 +93,8 @@ pub fn power_switch<P: Protocol>(
 ) -> (String, Command) {
     let (name, amnesia) = (shorten_name(&setup.spec(process).name, 18), Amnesia::NONE);
     match cluster.process(process).is_some_and(|it| it.up) {
-        true => (format!("Crash {name}"), Command::Crash { process, amnesia }),
-        false => (format!("Restart {name}"), Command::Restart { process }),
+        true => (t!("Crash {name}"), Command::Crash { process, amnesia }),
+        false => (t!("Restart {name}"), Command::Restart { process }),
     }
 }
 
@@ -118,8 +118,8 @@ pub trait Tabulator<P: Protocol> {
 /// A protocol that describes its nodes, messages and steps for drawing. The methods with a default implementation are
 /// optional extras.
 pub trait Described: Protocol {
-    /// The sentence that tells readers which messages have no [`Described::arrow`].
-    const BACKGROUND: &'static str = "Heartbeats are not drawn.";
+    /// The English sentence that tells readers which messages have no [`Described::arrow`].
+    const BACKGROUND: &'static str = mark!("Heartbeats are not drawn.");
 
     /// Whether [`Described::view_of_votes`] can be the lanes. Otherwise their code is not linked.
     const HAS_LANES: bool = false;
@@ -275,7 +275,7 @@ pub trait Described: Protocol {
         true
     }
 
-    /// Returns the symbols on the stage, with their meanings.
+    /// Returns the symbols on the stage, with their meanings in English.
     fn legend(_: &Setup) -> Vec<(Symbol, &'static str)> {
         Vec::new()
     }
@@ -310,10 +310,10 @@ pub fn legend_of<P: Described>(run: &Run<P>) -> Vec<(Symbol, &'static str)> {
         }
     }
     if waits {
-        legend.push((Symbol::Waiting, "waiting message"));
+        legend.push((Symbol::Waiting, mark!("waiting message")));
     }
     if is_delayed {
-        legend.push((Symbol::Delayed, "delayed"));
+        legend.push((Symbol::Delayed, mark!("delayed")));
     }
     legend
 }

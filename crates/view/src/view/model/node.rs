@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use crate::base::{Phrase, phrase};
+use crate::base::{Phrase, phrase, tp};
 use crate::view::face::parts::Tint;
 
 /// The description of a process. Each list of phrases holds alternative texts, of which the layout takes the first that
@@ -36,7 +36,7 @@ impl Node {
     pub fn lines(self, is_up: bool) -> Vec<Phrase> {
         let line =
             |mut field: Field| Some(phrase![field.name.into_owned(), " "].and(field.texts.pop()?));
-        let down = (!is_up).then(|| phrase!["down"]);
+        let down = (!is_up).then(|| tp!("down"));
         down.into_iter()
             .chain(self.fields.into_iter().filter_map(line))
             .collect()

@@ -1,7 +1,9 @@
 //! The static description of a protocol for the web page: its roles, settings, pseudocode and legend.
 //!
 //! The *sandbox* is the page's mode for editing a cluster freely, and the *stage* is the picture of that cluster.
+//! All texts are English, and are translated where they are shown.
 
+use crate::base::mark;
 use crate::protocol::Extensions;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
 use crate::view::element::Element;
@@ -199,9 +201,9 @@ impl Setting {
         let target = Target::Timing(|it, chosen| it.workload = chosen);
         let has_clients = setup.processes.iter().any(|spec| spec.roles.client);
         has_clients.then(|| Self {
-            off: Some("paused"),
+            off: Some(mark!("paused")),
             ..Self::millis(
-                "Client sends after",
+                mark!("Client sends after"),
                 setup.workload,
                 &[40, 200, 800],
                 target,
@@ -212,9 +214,9 @@ impl Setting {
     /// Returns the setting for the election or retry timeout, if the cluster has one.
     pub(crate) fn timeout(setup: &Setup) -> Option<Self> {
         let label = match (setup.heartbeat, setup.retry.backoff) {
-            (Some(_), _) => "Election timeout",
+            (Some(_), _) => mark!("Election timeout"),
             (None, Backoff::None) => return None,
-            (None, _) => "Retry timeout",
+            (None, _) => mark!("Retry timeout"),
         };
         let target = Target::Timing(|it, chosen| it.timeout = chosen.unwrap_or(it.timeout));
         let offered = &[150, 300, 600, 1_200];

@@ -4,9 +4,11 @@
 //! Ids such as `P9` and `A1` name lines of the pseudocode in those modules' `steps.rs`. A *thread* is the line that is
 //! drawn from a vote to the proposer that adopts it, which the code calls "giving way".
 
-use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
+use crate::base::i18n::translate;
+use crate::base::{Ballot, Phrase, ProcessId, Value, mark, phrase, t, tp};
 use crate::protocol::multi::Message;
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
+use crate::scenario::wording::without_full_stop;
 use crate::scenario::{About, View};
 use crate::simulation::{Cluster, Command, Envelope, Fact, Names, Process, Setup};
 use crate::view::area::Area;
@@ -15,6 +17,7 @@ use crate::view::diagram::class;
 use crate::view::floor::Floor;
 use crate::view::gist::{Arrow, Gist};
 use crate::view::hues::Hues;
+use crate::view::letters::columns;
 use crate::view::log_status::chosen_slots;
 use crate::view::node::{Countdown, Node};
 use crate::view::partial_quorums::partial_quorums;
@@ -31,7 +34,7 @@ const SLOW_CLOCK: u8 = 25;
 
 impl Described for Any {
     const BACKGROUND: &'static str =
-        "Heartbeats, grants and votes sent to followers are not drawn.";
+        mark!("Heartbeats, grants and votes sent to followers are not drawn.");
     const HAS_LANES: bool = true;
 
     fn names<'a>(setup: &'a Setup, cluster: &'a Cluster) -> Names<'a> {
@@ -53,7 +56,7 @@ impl Described for Any {
 
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process) -> Vec<Phrase> {
         let (names, quorums) = (&moment.names, moment.cluster.quorums());
-        let mut lines = Vec::from_iter((!process.up).then(|| phrase!["down"]));
+        let mut lines = Vec::from_iter((!process.up).then(|| tp!("down")));
         lines.extend(single::lines(names, quorums, process, moment.is_remote(id)));
         lines.extend(
             process
@@ -106,18 +109,21 @@ impl Described for Any {
         let label = match (message.kind(), message.promised()) {
             // It reports only the slots that the leader does not know to be chosen.
             (Kind::Promise, _) if reports.is_empty() && matches!(message, AnyMessage::Multi(_)) => {
-                format!("Promise({ballot}), nothing to report")
+                t!("Promise({ballot}), nothing to report")
             }
-            (Kind::Promise, _) if reports.is_empty() => format!("Promise({ballot}), no vote"),
+            (Kind::Promise, _) if reports.is_empty() => t!("Promise({ballot}), no vote"),
             (Kind::Promise, _) => format!("Promise({ballot})"),
             (Kind::Nack, Some(promised)) => {
-                format!("Nack({ballot}), promised {}", names.ballot_text(promised))
+                t!(
+                    "Nack({ballot}), promised {promised}",
+                    promised = names.ballot_text(promised)
+                )
             }
             _ => match *message {
                 AnyMessage::Multi(Message::Prepare {
                     from: from @ 2.., ..
                 }) => {
-                    format!("Prepare({ballot}, from slot {from})")
+                    t!("Prepare({ballot}, from slot {from})")
                 }
                 _ => phrase![names.message(message)].to_string(),
             },
@@ -178,13 +184,15 @@ impl Described for Any {
         let mut actions = vec![power_switch(setup, cluster, process)];
         if roles.can_be_asked() && setup.protocol.has_ballots() {
             let server = cluster.process(process).and_then(|it| it.node.multi());
-            let label = server.and_then(multi::timeout_label).unwrap_or("Retry now");
+            let label = server
+                .and_then(multi::timeout_label)
+                .unwrap_or(t!("Retry now"));
             actions.push((label.into(), Command::Timeout { process }));
         }
         if setup.extensions.lease.is_some() && !roles.client {
             let (speed, label) = match cluster.clock_speed(process) {
-                100 => (SLOW_CLOCK, "Slow its clock"),
-                _ => (100, "Fix its clock"),
+                100 => (SLOW_CLOCK, t!("Slow its clock")),
+                _ => (100, t!("Fix its clock")),
             };
             actions.push((label.into(), Command::Clock { process, speed }));
         }
@@ -260,30 +268,35 @@ impl Described for Any {
         let violated = cluster.invariants().find(|(_, failure)| failure.is_some());
         let has_log = setup.protocol.has_log();
         let rival = single::quorums::rival(cluster).filter(|_| !has_log);
-        Some(match (first, rival, violated) {
-            (Some(first), Some(rival), _) => {
-                let values = phrase![first, " and ", names.value(rival)];
+        let (text, tone) = match (first, rival, violated) {
+            (Some(one), Some(rival), _) => {
+                let other = names.value(rival);
                 (
-                    format!("✗ Two values are chosen: {values}"),
+                    t!("Two values are chosen: {one} and {other}"),
                     Tone::Violation,
                 )
             }
             _ if cluster.failure(Invariant::Agreement).is_some() => {
-                ("✗ Two values are chosen".into(), Tone::Violation)
+                (t!("Two values are chosen").into(), Tone::Violation)
             }
             (.., Some((invariant, _))) => {
-                // A sentence longer than 48 bytes would be cut off on a phone, so show only the invariant's name
+                // A sentence longer than 48 columns would be cut off on a phone, so show only the invariant's name
                 // instead.
-                let text = match invariant.violation().trim_end_matches('.') {
-                    text if text.len() <= 48 => format!("✗ {text}"),
-                    _ => format!("✗ Invariant violated: {}", invariant.name()),
+                let text = match without_full_stop(invariant.violation()) {
+                    text if columns(text) <= 48 => text.into(),
+                    _ => t!(
+                        "Invariant violated: {name}",
+                        name = translate(invariant.name())
+                    ),
                 };
                 (text, Tone::Violation)
             }
-            (None, ..) => ("Nothing is chosen yet".into(), Tone::Plain),
-            _ if has_log => (format!("◆ {}", chosen_slots(cluster)), Tone::Chosen),
-            (Some(first), ..) => (phrase!["◆ ", first, " is chosen"].to_string(), Tone::Chosen),
-        })
+            (None, ..) => return Some((t!("Nothing is chosen yet").into(), Tone::Plain)),
+            _ if has_log => (chosen_slots(cluster), Tone::Chosen),
+            (Some(value), ..) => (t!("{value} is chosen"), Tone::Chosen),
+        };
+        let sign = if tone == Tone::Chosen { "◆ " } else { "✗ " };
+        Some(([sign, &text].concat(), tone))
     }
 }
 

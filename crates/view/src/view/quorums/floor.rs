@@ -4,7 +4,7 @@
 //! A *card* is a box that lists a process's state, and Multi-Paxos servers stand in a *ring*. The `w` and `h` of an
 //! [`Area`] are half sizes.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Names};
 use crate::view::area::Area;
@@ -118,11 +118,24 @@ impl<'a> Floor<'a> {
         first: &PartialQuorum,
         rival: &PartialQuorum,
     ) {
-        for (quorum, other, kind, end) in [
-            (first, rival, OutlineKind::Chosen, ""),
-            (rival, first, OutlineKind::Rival, " too"),
+        let value = rival
+            .value
+            .map(|it| names.value_text(it))
+            .unwrap_or_default();
+        for (quorum, other, kind, label) in [
+            (
+                first,
+                rival,
+                OutlineKind::Chosen,
+                Tag::new(names, first, 0).text,
+            ),
+            (
+                rival,
+                first,
+                OutlineKind::Rival,
+                t!("{value} is chosen too"),
+            ),
         ] {
-            let label = Tag::new(names, quorum, 0).text + end;
             self.mark(frame, quorum.clone(), kind, label, &other.members);
         }
     }

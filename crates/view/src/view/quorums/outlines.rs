@@ -3,7 +3,7 @@
 //! The *stage* is the picture of the cluster, and a *card* is a box on it that lists a process's state. `figures` has
 //! the center and outline of each process. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::simulation::Names;
 use crate::view::area::Area;
 use crate::view::frame::Frame;
@@ -123,7 +123,7 @@ impl Tag {
     /// Creates the label of a quorum, not yet positioned.
     pub(crate) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
         let text = match quorum.value.filter(|_| quorum.chosen) {
-            Some(value) => format!("{} is chosen", names.value_text(value)),
+            Some(value) => t!("{value} is chosen", value = names.value_text(value)),
             None => progress_text(names, quorum),
         };
         Self::saying(text, index)
@@ -314,18 +314,17 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
         Some(value) => names.value_text(value),
         None => names.ballot_text(quorum.ballot),
     };
-    let many = match quorum.kind {
-        QuorumKind::Promise => "promises",
-        QuorumKind::Vote => "votes",
-    };
-    match quorum.missing() {
-        0 => format!("{ballot}: quorum of {many}"),
+    match (quorum.kind, quorum.missing()) {
+        (QuorumKind::Promise, 0) => t!("{ballot}: quorum of promises"),
+        (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
         // The table counts the promises that were sent, so say which ones count here.
-        _ if quorum.kind == QuorumKind::Promise => format!(
-            "{ballot}: {} of {} promises arrived",
-            quorum.have, quorum.need
+        (QuorumKind::Promise, _) => t!(
+            "{ballot}: {have} of {need} promises arrived",
+            have = quorum.have,
+            need = quorum.need
         ),
-        1 => format!("{ballot} awaits 1 vote"),
-        missing => format!("{ballot} awaits {missing} {many}"),
+        (QuorumKind::Vote, count) => {
+            t!("{ballot} awaits {count} vote" | "{ballot} awaits {count} votes")
+        }
     }
 }

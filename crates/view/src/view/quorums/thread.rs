@@ -3,7 +3,7 @@
 //!
 //! The `w` and `h` of an [`Area`] are half sizes.
 
-use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::base::{Phrase, ProcessId, Token, tp};
 use crate::simulation::{Cluster, Names};
 
 use crate::view::area::Area;
@@ -77,13 +77,11 @@ pub fn threads(
         let (from, to) = (figure(found.acceptor), figure(found.proposer));
         let label = |names: &Names| {
             let value = Token::Value(names.value_text(found.vote.value));
-            phrase![
-                names.process(found.acceptor),
-                " voted ",
-                value,
-                " in ",
-                names.ballot(found.vote.ballot)
-            ]
+            tp!(
+                "{acceptor} voted {value} in {ballot}",
+                acceptor = names.process(found.acceptor),
+                ballot = names.ballot(found.vote.ballot)
+            )
         };
         let says = match label(names) {
             says if phrase_width(&says, FONT_SIZE) < 0.75 * frame.width => says,

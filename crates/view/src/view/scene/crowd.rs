@@ -3,7 +3,8 @@
 //!
 //! Lengths are pixels, and `w` and `h` are half sizes.
 
-use crate::base::{Phrase, ProcessId, Token, shorten, shorten_name};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, ProcessId, Token, phrase, shorten, shorten_name, t};
 use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
 use crate::view::captions::{FIRST, LINE, SIDES};
@@ -12,7 +13,7 @@ use crate::view::face::parts::{Meter, Tint};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::hues::Hues;
-use crate::view::letters::{bold_width, fitting, phrase_width};
+use crate::view::letters::{bold_width, characters_in, columns, fitting, phrase_width};
 use crate::view::node::Node;
 
 use super::text::{line, meter, spans, tint};
@@ -111,7 +112,10 @@ impl Figure<'_> {
             false => fits,
         };
         let (name, room) = (
-            shorten_name(&self.spec.name, fits),
+            shorten_name(
+                &self.spec.name,
+                characters_in(fits, &self.spec.name).max(MIN_NAME_LENGTH),
+            ),
             2.0 * self.options.shape.half_width(),
         );
         // Small shapes are close together, so shorten the name further if it is a plain word. A name with a number is
@@ -138,7 +142,7 @@ impl Figure<'_> {
     /// Returns `activity` if it fits, and otherwise only its ballot.
     fn shown_activity(&self) -> Phrase {
         let doing = self.activity();
-        let fits = doing.to_string().chars().count() <= self.room_inside(4.0, CAPTION_CHAR_WIDTH);
+        let fits = columns(&doing.to_string()) <= self.room_inside(4.0, CAPTION_CHAR_WIDTH);
         if fits { doing } else { main_token(&doing) }
     }
 
@@ -190,8 +194,14 @@ impl Figure<'_> {
         if self.frame.has_captions() {
             whole.extend(self.all_lines());
         }
-        let roles: Vec<&str> = self.spec.roles.names().collect();
-        let roles = roles.join(" and ");
+        let roles = self
+            .spec
+            .roles
+            .names()
+            .map(|role| String::from(translate(role)));
+        let roles = roles
+            .reduce(|list, last| t!("{list} and {last}"))
+            .unwrap_or_default();
         let mut label = parts.join(" ");
         if parts.last() != Some(&roles) {
             label += &format!(", {roles}");
@@ -208,20 +218,20 @@ impl Figure<'_> {
     fn role_names(&self) -> String {
         let roles: Vec<&str> = self.spec.roles.names().collect();
         let many = match roles.as_slice() {
-            [one] => return one.to_string(),
-            [_, _, _] => "all three roles".into(),
+            [one] => return translate(one).into(),
+            [_, _, _] => t!("all three roles").into(),
             // Two roles are abbreviated.
             many => {
                 let short = many.iter().map(|role| match *role {
-                    "proposer" => "prop.",
-                    "acceptor" => "acc.",
-                    _ => "learn.",
+                    "proposer" => t!("short for proposer" @ "prop."),
+                    "acceptor" => t!("short for acceptor" @ "acc."),
+                    _ => t!("short for learner" @ "learn."),
                 });
                 short.collect::<Vec<_>>().join(" ")
             }
         };
-        if self.frame.compact() || many.len() > self.room_inside(4.0, CAPTION_CHAR_WIDTH) {
-            return format!("{} roles", roles.len());
+        if self.frame.compact() || columns(&many) > self.room_inside(4.0, CAPTION_CHAR_WIDTH) {
+            return t!("{count} role" | "{count} roles", count = roles.len());
         }
         many
     }
@@ -254,22 +264,25 @@ impl Figure<'_> {
                 width(line) > 2.0 * reach + CAPTION_PADDING
                     || has_value && phrase_width(line, 12.5) > 2.0 * reach
             };
-            let last = line.0.last().cloned();
-            let is_repeated = std::mem::replace(&mut above, last.clone()) == last;
-            if is_wide(line)
-                && let [.., before, Token::Words(_), ballot @ Token::Ballot(..)] = &line.0[..]
-            {
-                // A vote keeps its ballot and shortens its value, unless the promise above it shows that ballot.
-                if let (Token::Value(value), Token::Ballot(_, text), false) =
-                    (before, ballot, is_repeated)
-                {
-                    let room = ((2.0 * reach / CAPTION_CHAR_WIDTH) as usize)
-                        .saturating_sub(text.chars().count() + 1);
-                    let value = Token::Value(shorten(value, room.max(2)));
-                    *line = Phrase(vec![value, " ".into(), ballot.clone()]);
-                    continue;
+            let room = (2.0 * reach / CAPTION_CHAR_WIDTH) as usize;
+            let find = |is_it: fn(&&Token) -> bool| line.0.iter().find(is_it).cloned();
+            let value = find(|it| matches!(it, Token::Value(_)));
+            let ballot = find(|it| matches!(it, Token::Ballot(..)));
+            let is_repeated = std::mem::replace(&mut above, ballot.clone()) == ballot;
+            if let Some(ballot) = ballot.filter(|_| is_wide(line)) {
+                match (value, &line.0[..]) {
+                    // A vote keeps its ballot and shortens its value, unless the promise above it shows that ballot.
+                    (Some(Token::Value(value)), _) if !is_repeated => {
+                        let room = room.saturating_sub(columns(&ballot.to_string()) + 1);
+                        *line = phrase![Token::Value(fitting_value(&value, room)), " ", ballot];
+                        continue;
+                    }
+                    (_, [_, .., Token::Words(_), Token::Ballot(..)]) => {
+                        line.0.truncate(line.0.len() - 2)
+                    }
+                    (Some(value), _) => *line = phrase![value],
+                    _ => {}
                 }
-                line.0.truncate(line.0.len() - 2);
             }
             if is_wide(line) {
                 // If it is still too wide, keep only the ballot or value of an acceptor or a proposer, and drop any
@@ -282,7 +295,7 @@ impl Figure<'_> {
                 };
             }
             if let [Token::Value(value)] = &mut line.0[..] {
-                *value = shorten(value, ((2.0 * reach / CAPTION_CHAR_WIDTH) as usize).max(2));
+                *value = fitting_value(value, room);
             }
         }
         lines.retain(|line| !line.0.is_empty());
@@ -338,7 +351,12 @@ fn main_token(phrase: &Phrase) -> Phrase {
     }
 }
 
+/// Shortens a value to `room` columns, but not below two characters.
+fn fitting_value(value: &str, room: usize) -> String {
+    shorten(value, characters_in(room, value).max(2))
+}
+
 /// Estimates the width of a caption line, including its padding.
 fn width(line: &Phrase) -> f64 {
-    line.to_string().chars().count() as f64 * CAPTION_CHAR_WIDTH + CAPTION_PADDING
+    columns(&line.to_string()) as f64 * CAPTION_CHAR_WIDTH + CAPTION_PADDING
 }

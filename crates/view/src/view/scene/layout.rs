@@ -10,7 +10,7 @@ use crate::view::cards::{Cards, ExtraRows, Form, USUAL_TITLE_WIDTH};
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, length};
-use crate::view::letters::bold_width;
+use crate::view::letters::{bold_width, columns};
 use crate::view::network::enclosure::extent;
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
@@ -132,7 +132,7 @@ fn card_frame(
     let proposers = processes
         .iter()
         .filter(|spec| spec.roles.proposer)
-        .map(|spec| spec.name.chars().count());
+        .map(|spec| columns(&spec.name));
     if let Some(letters @ 4..) = proposers.max() {
         wanted.name_widths = wanted
             .name_widths

@@ -1,6 +1,6 @@
 //! Draws the network links between processes, and the boundary of a partition.
 
-use crate::base::{ProcessId, Roles, shorten_name};
+use crate::base::{ProcessId, Roles, shorten_name, t};
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Setup};
 use crate::view::barriers::{barred, talk};
@@ -151,8 +151,8 @@ impl Network {
             }
             // A line is too thin to click, so add a wide invisible one.
             if pairs.len() < MAX_CLICKABLE_LINKS {
-                let [one, other] = [from, to].map(|id| shorten_name(&setup.spec(id).name, 20));
-                let title = Element::text(format!("Link between {one} and {other}"));
+                let [first, second] = [from, to].map(|id| shorten_name(&setup.spec(id).name, 20));
+                let title = Element::text(t!("Link between {first} and {second}"));
                 let classes = ["touch", class_if(self.link == Some((from, to)), "selected")];
                 let target =
                     Element::path(&classes, &data).set("data-link", format!("{} {}", from.0, to.0));

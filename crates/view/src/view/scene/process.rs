@@ -3,7 +3,8 @@
 //!
 //! `w` and `h` are half sizes.
 
-use crate::base::{Phrase, shorten_name};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, shorten_name, t};
 use crate::view::area::Area;
 use crate::view::cards::Cards;
 use crate::view::element::{Element, ORIGIN, class_if};
@@ -141,7 +142,7 @@ fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
         .with(text::line(
             "",
             Point { x: 0.0, y: 4.0 },
-            Element::text("down"),
+            Element::text(t!("down")),
         ))
 }
 
@@ -179,7 +180,7 @@ fn label(figure: &Figure, face: &Face) -> String {
         parts.extend(first(&node.activity));
         parts.extend(node.fields.iter().filter_map(|field| first(&field.texts)));
     } else {
-        parts.extend(spec.roles.names().map(str::to_owned));
+        parts.extend(spec.roles.names().map(|role| translate(role).to_owned()));
         parts.extend(first(&node.activity).filter(|_| spec.roles.proposer));
         parts.extend(figure.lines.iter().map(ToString::to_string));
         parts.push(spec.shown());

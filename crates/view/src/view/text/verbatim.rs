@@ -46,7 +46,10 @@ pub fn split(
             .and_then(|rest| rest.split_once('”'))
             .filter(|(quote, _)| is_value(quote) || quote.ends_with([';', '{', '}']));
         let word = rest
-            .split([' ', ',', ':', ';', '?', '(', ')', '’', '"', '“', '”'])
+            .split([
+                ' ', ',', ':', ';', '?', '(', ')', '’', '"', '“', '”', '，', '。', '、', '：',
+                '；', '？', '（', '）',
+            ])
             .next()
             .unwrap_or_default()
             .trim_end_matches('.');

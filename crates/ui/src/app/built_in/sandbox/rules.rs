@@ -16,7 +16,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::button;
 use crate::base::i18n::translate;
-use crate::base::{mark, t};
+use crate::base::t;
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::{Setup, shorten_name};
@@ -30,9 +30,9 @@ fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
         setup
             .extensions
             .window
-            .map(|_| (mark!("Membership"), membership)),
+            .map(|_| (t!("Membership"), membership)),
     );
-    parts.extend(setup.extensions.lease.map(|_| (mark!("Lease"), lease)));
+    parts.extend(setup.extensions.lease.map(|_| (t!("Lease"), lease)));
     parts
 }
 
@@ -70,7 +70,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         };
         html! {
             if !rules.is_empty() {
-                <Fold title={t!("{part} rules", part = translate(name))} {remark} {open}>
+                <Fold title={t!("{part} rules", part = name)} {remark} {open}>
                     { for rules.iter().map(|&(rule, line)| switch(setup, dispatch, rule, line, is_suggested(&(rule, line)), !page.is_experiment())) }
                 </Fold>
             }
@@ -79,8 +79,8 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let listing = |(name, lines): &(&'static str, Vec<Line>)| {
         html! {
             <>
-                <h3>{ translate(name) }</h3>
-                <ol translate="no" class="code" aria-label={t!("Pseudocode for the {part}", part = translate(name).to_ascii_lowercase())}>
+                <h3>{ name }</h3>
+                <ol translate="no" class="code" aria-label={t!("Pseudocode for the {part}", part = name.to_ascii_lowercase())}>
                     { for lines.iter().map(|line| code(setup, &now, line, wrong(line))) }
                 </ol>
             </>

@@ -6,7 +6,7 @@
 //! Lengths are pixels from the card's center, before magnification. `w` and `h` are always half sizes, and 0.36 of a
 //! font size is the distance from the middle of a text to its baseline.
 
-use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name};
+use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name, tp};
 use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form};
@@ -194,7 +194,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
             let room = 2.0 * reach / cards.scale - width(&name, writer.font_size);
             phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
         }
-        None => node.activity.first().cloned().unwrap_or(phrase!["learner"]),
+        None => node.activity.first().cloned().unwrap_or(tp!("learner")),
     };
     writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
     writer.face
@@ -321,8 +321,8 @@ impl Writer {
         let w = -corner.x;
         let room = 2.0 * w - 32.0;
         let idle = node.activity.is_empty().then(|| match hidden {
-            0 => phrase!["proposer"],
-            count => phrase![format!("+{count} more")],
+            0 => tp!("proposer"),
+            count => tp!("+{count} more" | "+{count} more"),
         });
         // Reserve room for the name, but at most 70% of the line. Then take the first activity text that fits in the
         // rest.

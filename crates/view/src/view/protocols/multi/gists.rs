@@ -1,6 +1,6 @@
 //! What a sequence diagram shows of the steps of Multi-Paxos.
 
-use crate::base::{Phrase, ProcessId, phrase};
+use crate::base::{ProcessId, t};
 use crate::protocol::multi::{LeaderStep, Source, Step};
 use crate::simulation::Names;
 use crate::view::gist::{Adoption, Gist};
@@ -10,21 +10,20 @@ pub fn gist(names: &Names, id: ProcessId, step: &Step) -> Option<Gist> {
     let Step::Leader(step) = step else {
         return None;
     };
-    let says = |text: Phrase| Gist::Says(text.to_string(), Tone::Plain);
+    let (name, says) = (names.name(id), |text| Gist::Says(text, Tone::Plain));
     Some(match *step {
         LeaderStep::Began {
             ballot, command, ..
         } => Gist::Starts(ballot, command),
-        LeaderStep::Elected { .. } => says(phrase![names.process(id), " leads"]),
+        LeaderStep::Elected { .. } => says(t!("{name} leads")),
         LeaderStep::Ignored { .. } => Gist::IgnoresReply,
         LeaderStep::Asked {
             slot,
             source: Source::Gap,
             ..
-        } => says(phrase![
-            names.process(id),
-            format!(" fills slot {slot} with a no-op: no vote is reported")
-        ]),
+        } => says(t!(
+            "{name} fills slot {slot} with a no-op: no vote is reported"
+        )),
         LeaderStep::Asked {
             ballot,
             slot,

@@ -1,8 +1,10 @@
-//! The labels of Multi-Paxos messages.
+//! The labels of Multi-Paxos messages. The layout shortens a label from its end, so the message's name and its ballot
+//! come first in every language.
 
-use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::base::{Phrase, ProcessId, Token, phrase, t};
 use crate::protocol::{HasKind as _, multi};
 use crate::simulation::Names;
+use crate::view::protocols::single::nack_label;
 
 /// Returns whether a message is drawn small and without a label. That applies to heartbeats and lease grants, which
 /// never stop, and to the many votes that are sent to servers other than the leader.
@@ -27,45 +29,46 @@ pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
         let kind = message.kind();
         return match kind.is_answer() {
             true => phrase![kind.title()],
-            false => phrase![format!("{} slot {slot}", kind.title())],
+            false => phrase![kind.title(), " ", t!("slot {slot}")],
         };
     }
     use multi::Message as M;
     let ballot = |ballot| names.ballot(ballot);
     let value = |value| Token::Words(names.value_text(value).into());
+    let in_slot =
+        |name: &'static str, slot: u32, what| phrase![name, t!("slot {slot}"), ": ", value(what)];
     match *message {
         M::Prepare { ballot: of, .. } => phrase!["Prepare ", ballot(of)],
         M::Promise {
             ballot: of,
             ref votes,
-        } => match &votes[..] {
-            [] => phrase!["Promise ", ballot(of)],
-            [one] if brief => phrase!["Promise ", ballot(of), format!(", slot {}", one.slot)],
-            [one] => phrase![
-                "Promise ",
-                ballot(of),
-                format!(", voted slot {}: ", one.slot),
-                value(one.vote.value)
-            ],
-            more if brief => phrase!["Promise ", ballot(of), format!(", {} slots", more.len())],
-            more => phrase![
-                "Promise ",
-                ballot(of),
-                format!(", voted in {} slots", more.len())
-            ],
-        },
+        } => {
+            let count = votes.len();
+            let report = match &votes[..] {
+                [] => return phrase!["Promise ", ballot(of)],
+                [one] if brief => t!("slot {slot}", slot = one.slot),
+                [one] => t!(
+                    "voted slot {slot}: {value}",
+                    slot = one.slot,
+                    value = value(one.vote.value)
+                ),
+                _ if brief => t!("{count} slot" | "{count} slots"),
+                _ => t!("voted in {count} slot" | "voted in {count} slots"),
+            };
+            phrase!["Promise ", ballot(of), ", ", report]
+        }
         M::Accept {
             slot, value: what, ..
-        } => phrase![format!("Accept slot {slot}: "), value(what)],
+        } => in_slot("Accept ", slot, what),
         M::Accepted {
             slot, value: what, ..
-        } => phrase![format!("Accepted slot {slot}: "), value(what)],
+        } => in_slot("Accepted ", slot, what),
         M::Nack {
             ballot: of,
             promised,
-        } => phrase!["Nack ", ballot(of), ": promised ", ballot(promised)],
-        M::Ask { from, .. } => phrase![format!("Ask from slot {from}")],
-        M::Tell { slot, vote, .. } => phrase![format!("Tell slot {slot}: "), value(vote.value)],
+        } => nack_label(names, of, promised),
+        M::Ask { from, .. } => phrase!["Ask ", t!("from slot {from}")],
+        M::Tell { slot, vote, .. } => in_slot("Tell ", slot, vote.value),
         M::Request { command, .. } => phrase!["Request ", value(command)],
         M::Reply { command, after, .. } => {
             match crate::base::Vocabulary::result_text(names, None, command, after) {

@@ -1,6 +1,6 @@
 //! The status line of a Multi-Paxos run: who leads, how far the replicated log is chosen, and what prevents progress.
 
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::{ProcessId, ProcessSet, t};
 use crate::simulation::{Cluster, Names, Refusal};
 
 use super::log_table::{progress, slots_in_use};
@@ -20,10 +20,10 @@ pub fn conflicting_commands(cluster: &Cluster, names: &Names) -> Option<String> 
     let conflict = |slot| Some((slot, cluster.conflict_in(slot)?));
     let (slot, votes) = (1..=slots_in_use(cluster)).find_map(conflict)?;
     let [first, second] = votes.map(|vote| {
-        let (command, ballot) = (names.value_text(vote.value), names.ballot_text(vote.ballot));
-        format!("“{command}” in {ballot}")
+        let (value, ballot) = (names.value_text(vote.value), names.ballot_text(vote.ballot));
+        t!("“{value}” in {ballot}")
     });
-    Some(format!("Slot {slot} has chosen {first} and {second}."))
+    Some(t!("Slot {slot} has chosen {first} and {second}."))
 }
 
 /// Returns the leader with the highest ballot among those that can reach a quorum.
@@ -40,12 +40,12 @@ pub fn leader(cluster: &Cluster) -> Option<ProcessId> {
 /// cluster that never stops.
 pub fn leadership(cluster: &Cluster, names: &Names) -> String {
     if let Some(id) = leader(cluster) {
-        return format!("{} is the leader.", names.name(id));
+        return t!("{name} is the leader.", name = names.name(id));
     }
     let mut roles = contenders(cluster).map(|(_, status)| status.role);
     match roles.find(|role| *role == Role::Candidate) {
-        Some(_) => "An election is under way.".into(),
-        None => "Waiting for an election timer to run out.".into(),
+        Some(_) => t!("An election is under way.").into(),
+        None => t!("Waiting for an election timer to run out.").into(),
     }
 }
 
@@ -54,17 +54,11 @@ pub fn leadership(cluster: &Cluster, names: &Names) -> String {
 pub fn minorities(cluster: &Cluster, names: &Names) -> String {
     let explain = |(id, status): (ProcessId, Status)| {
         let (have, need) = shortfall(cluster, id, status.role)?;
-        let (name, what) = (
-            names.name(id),
-            if status.role == Role::Leader {
-                "votes"
-            } else {
-                "promises"
-            },
-        );
-        Some(format!(
-            "{name} can get only {have} of the {need} {what} it needs."
-        ))
+        let name = names.name(id);
+        Some(match status.role {
+            Role::Leader => t!("{name} can get only {have} of the {need} votes it needs."),
+            _ => t!("{name} can get only {have} of the {need} promises it needs."),
+        })
     };
     contenders(cluster).find_map(explain).unwrap_or_default()
 }
@@ -77,35 +71,29 @@ fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
 }
 
 /// Describes the progress of a membership change, or a new server that has not become a member. Empty if neither
-/// applies.
+/// applies. A sentence ends with a space.
 pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
-    let Some(all) = cluster.membership() else {
-        return String::new();
-    };
-    if let Some(next) = all.upcoming() {
-        return format!(
-            "{} will vote from slot {} on. ",
-            names.list(next.quorums.acceptors()),
-            next.from
-        );
+    change_in_progress(cluster, names).map_or(String::new(), |sentence| sentence + " ")
+}
+
+fn change_in_progress(cluster: &Cluster, names: &Names) -> Option<String> {
+    if let Some(next) = cluster.membership()?.upcoming() {
+        let who = names.list(next.quorums.acceptors());
+        return Some(t!("{who} will vote from slot {slot} on.", slot = next.from));
     }
     if cluster.check_addition(None) == Err(Refusal::ChangePending) {
-        return "A membership change is in progress. ".into();
+        return Some(t!("A membership change is in progress.").into());
     }
     let servers = cluster.processes().map(|(id, _)| id);
     let needed: ProcessSet = servers.filter(|id| cluster.is_still_needed(*id)).collect();
     if !needed.is_empty() {
-        return format!(
-            "The new members still need the log of {}. ",
-            names.list(&needed)
-        );
+        let who = names.list(&needed);
+        return Some(t!("The new members still need the log of {who}."));
     }
-    stranded(cluster).map_or(String::new(), |id| {
-        format!(
-            "{} is not a member, but a change in flight may still add it. ",
-            names.name(id)
-        )
-    })
+    let name = names.name(stranded(cluster)?);
+    Some(t!(
+        "{name} is not a member, but a change in flight may still add it."
+    ))
 }
 
 /// Returns a running server that has never been a member.

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::base::{Ballot, ProcessId, Value, Vote};
+use crate::base::i18n::sentences;
+use crate::base::{Ballot, ProcessId, Value, Vote, t};
 use crate::protocol::multi::{NOOP, Node, Phase, Replica, Request, Slot, Store};
 use crate::protocol::{AnyMessage, Invariant, Kind};
 use crate::simulation::{Cluster, Envelope, MessageId};
@@ -323,10 +324,13 @@ pub(super) fn progress(slots: impl Iterator<Item = (u32, bool)>) -> String {
         whole += 1;
     }
     let begins = match whole {
-        0 if first == 1 => "Nothing is chosen yet.".into(),
-        0 => format!("Slot {first} is not chosen yet."),
-        1 => format!("Slot {first} is chosen."),
-        _ => format!("Slots {first} to {} are chosen.", first + whole - 1),
+        0 if first == 1 => t!("Nothing is chosen yet.").into(),
+        0 => t!("Slot {first} is not chosen yet."),
+        1 => t!("Slot {first} is chosen."),
+        _ => t!(
+            "Slots {first} to {last} are chosen.",
+            last = first + whole - 1
+        ),
     };
     let Some((gap, _)) = slots.find(|(_, is_chosen)| !is_chosen) else {
         return begins;
@@ -334,11 +338,11 @@ pub(super) fn progress(slots: impl Iterator<Item = (u32, bool)>) -> String {
     let Some((slot, _)) = slots.find(|(_, is_chosen)| *is_chosen) else {
         return begins;
     };
-    let waits = format!("Slot {slot} is chosen but must wait for slot {gap}.");
+    let waits = t!("Slot {slot} is chosen but must wait for slot {gap}.");
     if whole == 0 {
         waits
     } else {
-        format!("{begins} {waits}")
+        sentences([begins, waits])
     }
 }
 

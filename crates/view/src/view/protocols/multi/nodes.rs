@@ -1,6 +1,7 @@
 //! Describes Multi-Paxos servers and clients as `Node`s, the form in which the drawing code sees a process.
 
-use crate::base::{Phrase, ProcessId, Token, phrase};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, ProcessId, Token, phrase, t, tp};
 use crate::protocol::multi::{self, Phase};
 use crate::simulation::{Cluster, Names};
 use crate::view::area::Area;
@@ -32,8 +33,10 @@ pub fn node(
             promisers.extend([Token::from(" "), names.process(id)]);
         }
         if !promisers.is_empty() {
-            let texts = ["promised:", "✓"].map(|lead| phrase![lead].and(Phrase(promisers.clone())));
-            field.texts.splice(..0, texts);
+            let who = Phrase(promisers.split_off(1));
+            field
+                .texts
+                .splice(..0, [tp!("promised: {who}"), phrase!["✓ "].and(who)]);
         }
     }
     Some(node)
@@ -49,7 +52,7 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
     ];
     let mut node = Node {
         role: Some(status.role.name()),
-        activity: vec![status.title(names), phrase![status.role.name()]],
+        activity: vec![status.title(names), phrase![translate(status.role.name())]],
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
         badges: badges.into_iter().flatten().collect(),
         ..Node::default()
@@ -66,11 +69,11 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
 pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
     let waits = node.client.iter().flat_map(|client| client.wanted());
     let mut lines: Vec<_> = waits
-        .map(|it| phrase!["waiting for ", names.value(it)])
+        .map(|it| tp!("waiting for {command}", command = names.value(it)))
         .collect();
     let executed = node.replica.as_ref().map_or(0, |its| its.executed());
     if executed > 0 {
-        lines.push(phrase![format!("has executed slots up to {executed}")]);
+        lines.push(tp!("has executed slots up to {slot}", slot = executed));
     }
     lines
 }
@@ -107,7 +110,7 @@ pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
 pub fn timeout_label(node: &multi::Node) -> Option<&'static str> {
     let leader = node.leader.as_ref().filter(|it| it.has_heartbeats())?;
     Some(match leader.leads() {
-        true => "Send heartbeat",
-        false => "Start election",
+        true => t!("Send heartbeat"),
+        false => t!("Start election"),
     })
 }

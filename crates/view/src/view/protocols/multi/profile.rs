@@ -1,5 +1,7 @@
 //! The roles, settings, pseudocode and legend that the page offers for Multi-Paxos.
 
+use crate::base::i18n::translate;
+use crate::base::{mark, t};
 use crate::protocol::LeaseTerms;
 use crate::protocol::multi::Request;
 use crate::scenario::LIVE;
@@ -17,46 +19,54 @@ const SERVER: Roles = Roles {
 };
 
 pub const MULTI_PAXOS: Profile = Profile {
-    sandbox: "Multi-Paxos",
+    sandbox: mark!("Multi-Paxos"),
     starter: Some(LIVE),
     example: "log-asked-twice",
     arrangement: Arrangement::Ring,
     has_panel: true,
-    palette: &[(SERVER, "server"), (Roles::CLIENT, "client")],
+    palette: &[(SERVER, mark!("server")), (Roles::CLIENT, mark!("client"))],
     input: Input {
-        label: "Command",
+        label: mark!("Command"),
         placeholder: "set x 1",
-        prompt: "Select a server or a client, and type a command.",
-        missing: "Type a command: set x 1, get x, add x 1, cas x 1 2.",
-        check: |text| match Request::parse(text) {
-            Ok(_) => Ok(()),
-            Err(why) => Err(format!("This {why}.")),
-        },
+        prompt: mark!("Select a server or a client, and type a command."),
+        missing: mark!("Type a command: set x 1, get x, add x 1, cas x 1 2."),
+        check,
         is_sequence: true,
     },
     settings,
     legend,
     code: &[
-        ("Proposer", &steps::LEADER),
-        ("Acceptor", &steps::ACCEPTOR),
-        ("Learner", &steps::REPLICA),
-        ("Client", &steps::CLIENT),
+        (mark!("Proposer"), &steps::LEADER),
+        (mark!("Acceptor"), &steps::ACCEPTOR),
+        (mark!("Learner"), &steps::REPLICA),
+        (mark!("Client"), &steps::CLIENT),
     ],
     extensions: [&steps::MEMBERSHIP, &steps::LEASE],
     bounds: &[Bound::Ballots, Bound::Slots],
     liveness: "every gap is eventually filled",
     backoff: Backoff::None,
-    why_fixed: "Membership changes are off (see Settings)",
+    why_fixed: mark!("Membership changes are off (see Settings)"),
 };
+
+fn check(text: &str) -> Result<(), String> {
+    let Err(why) = Request::parse(text) else {
+        return Ok(());
+    };
+    let (column, wanted) = (why.column, translate(why.wanted));
+    Err(t!(
+        "This is not a command: expected {wanted} at character {column}; \
+         try “set x 1”, “get x”, “add x 1” or “cas x 1 2”."
+    ))
+}
 
 fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
     let mut all = vec![
-        (Symbol::Countdown("asks election"), "election timer"),
+        (Symbol::Countdown("asks election"), mark!("election timer")),
         (Symbol::Circle("answers", 3), "Heartbeat"),
     ];
     all.retain(|_| setup.heartbeat.is_some());
     if setup.extensions.lease.is_some() {
-        all.push((Symbol::Countdown("lease"), "lease or grant"));
+        all.push((Symbol::Countdown("lease"), mark!("lease or grant")));
         all.push((Symbol::Circle("lease", 2), "Grant"));
     }
     all.extend(MESSAGES);
@@ -68,26 +78,27 @@ fn settings(setup: &Setup) -> Vec<Setting> {
     let term = |read: fn(LeaseTerms) -> u32| lease.map(|terms| Millis(read(terms).into()));
     let heartbeat = Setting {
         // Heartbeats renew a lease, so they cannot be switched off while leases are on.
-        off: lease.is_none().then_some("off"),
+        off: lease.is_none().then_some(mark!("off")),
         ..Setting::millis(
-            "Heartbeat",
+            // The context keeps the message of that name untranslated in the legend.
+            t!("a setting" @ "Heartbeat"),
             setup.heartbeat,
             &[50, 100, 200, 400],
             Target::Timing(|it, chosen| it.heartbeat = chosen),
         )
     };
     let window = Setting {
-        label: "Window α",
+        label: mark!("Window α"),
         value: setup.extensions.window,
         offered: &[1, 2, 3, 4, 8],
         unit: "",
-        off: Some("off"),
+        off: Some(mark!("off")),
         target: Target::Extensions(|it, chosen| it.window = chosen),
     };
     let duration = Setting {
-        off: Some("off"),
+        off: Some(mark!("off")),
         ..Setting::millis(
-            "Lease",
+            mark!("Lease"),
             term(|terms| terms.duration),
             &[200, 400, 800, 1_600],
             Target::Extensions(|it, chosen| {
@@ -100,7 +111,7 @@ fn settings(setup: &Setup) -> Vec<Setting> {
         )
     };
     let clock_error = Setting::millis(
-        "Clock error",
+        mark!("Clock error"),
         term(|terms| terms.clock_error),
         &[0, 40, 100, 200, 400],
         Target::Extensions(|it, chosen| {

@@ -4,7 +4,8 @@
 //! A *grant* is an acceptor's promise to respect a leader's lease. The *viewer* is the process from whose point of view
 //! the cluster is shown, if any.
 
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
+use crate::base::i18n::translate;
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, mark, phrase, t, tp};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names, Process};
 use crate::view::progress::progress;
@@ -45,7 +46,9 @@ impl Detail {
     pub fn texts(&self) -> Vec<String> {
         let counted = |(have, need): (u16, u16), reply| {
             let mut texts = vec![progress((have, need), reply)];
-            texts.extend((have < need).then(|| format!("{} to go", need - have)));
+            texts.extend(
+                (have < need).then(|| t!("{count} to go" | "{count} to go", count = need - have)),
+            );
             texts
         };
         let fixed = |texts: &[&str]| Vec::from_iter(texts.iter().map(|&it| it.into()));
@@ -55,15 +58,15 @@ impl Detail {
             Self::Command(text) => fixed(&[text, text.rsplit_once(' ').map_or(text, |it| it.0)]),
             Self::Promises(count) => counted(*count, "promise"),
             Self::Votes(count) => counted(*count, "vote"),
-            Self::Presumed => fixed(&["presumably"]),
-            Self::NoQuorum => fixed(&["no\u{a0}quorum"]),
+            Self::Presumed => fixed(&[t!("a leader" @ "presumably")]),
+            Self::NoQuorum => fixed(&[t!("no\u{a0}quorum")]),
             Self::SlowClock { is_stale: true } => {
-                fixed(&["slow\u{a0}clock, no\u{a0}quorum", "slow\u{a0}clock"])
+                fixed(&[t!("slow\u{a0}clock, no\u{a0}quorum"), t!("slow\u{a0}clock")])
             }
-            Self::SlowClock { .. } => fixed(&["slow\u{a0}clock"]),
-            Self::DiskLost => fixed(&["disk\u{a0}lost"]),
-            Self::StillNeeded => fixed(&["needed"]),
-            Self::Removed => fixed(&[Role::Removed.name()]),
+            Self::SlowClock { .. } => fixed(&[t!("slow\u{a0}clock")]),
+            Self::DiskLost => fixed(&[t!("disk\u{a0}lost")]),
+            Self::StillNeeded => fixed(&[t!("a former member" @ "needed")]),
+            Self::Removed => fixed(&[t!("removed")]),
         }
     }
 
@@ -102,20 +105,20 @@ pub enum Role {
 }
 
 impl Role {
-    /// Returns its name, which is also its CSS class.
+    /// Returns its English name, which is also its CSS class.
     pub fn name(self) -> &'static str {
         match self {
-            Role::Leader => "leader",
-            Role::Candidate => "candidate",
-            Role::Follower => "follower",
-            Role::Acceptor => "acceptor",
-            Role::Replica => "replica",
-            Role::Client => "client",
-            Role::Joining => "joining",
-            Role::Leaving => "leaving",
-            Role::Removed => "removed",
-            Role::Down => "down",
-            Role::Unknown => "unknown",
+            Role::Leader => mark!("leader"),
+            Role::Candidate => mark!("candidate"),
+            Role::Follower => mark!("follower"),
+            Role::Acceptor => mark!("acceptor"),
+            Role::Replica => mark!("replica"),
+            Role::Client => mark!("client"),
+            Role::Joining => mark!("joining"),
+            Role::Leaving => mark!("leaving"),
+            Role::Removed => mark!("removed"),
+            Role::Down => mark!("down"),
+            Role::Unknown => mark!("unknown"),
         }
     }
 }
@@ -231,9 +234,10 @@ impl Status {
 
     /// Returns its role and ballot, such as "leader 2.C".
     pub fn title(&self, names: &Names) -> Phrase {
+        let role = translate(self.role.name());
         match self.ballot {
-            Some(ballot) => phrase![self.role.name(), " ", names.ballot(ballot)],
-            None => phrase![self.role.name()],
+            Some(ballot) => phrase![role, " ", names.ballot(ballot)],
+            None => phrase![role],
         }
     }
 
@@ -309,16 +313,16 @@ pub fn lease_ring(cluster: &Cluster, id: ProcessId) -> Option<LeaseRing> {
 pub fn lease_lines(cluster: &Cluster, names: &Names, id: ProcessId) -> Vec<Phrase> {
     let held = cluster
         .lease_of(id)
-        .map(|left| phrase![format!("holds the lease for {left} ms more")]);
+        .map(|left| tp!("holds the lease for {left} ms more"));
     let grant = cluster.grant_of(id).filter(|grant| grant.holder != id);
     let grant = grant.map(|grant| {
-        phrase![
-            "grants ",
-            names.process(grant.holder),
-            format!(" the lease for {} ms more", grant.left)
-        ]
+        tp!(
+            "grants {leader} the lease for {left} ms more",
+            leader = names.process(grant.holder),
+            left = grant.left
+        )
     });
     let speed = cluster.clock_speed(id);
-    let clock = (speed < 100).then(|| phrase![format!("its clock runs at {speed}% speed")]);
+    let clock = (speed < 100).then(|| tp!("its clock runs at {speed}% speed"));
     [held, grant, clock].into_iter().flatten().collect()
 }

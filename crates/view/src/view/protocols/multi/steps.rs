@@ -1,6 +1,7 @@
 //! The pseudocode of Multi-Paxos, the lines that each step of a process executes, and each step's prominence in the
 //! event list.
 
+use crate::base::mark;
 use crate::protocol::multi::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, ReplicaStep, Source, Step,
 };
@@ -9,41 +10,59 @@ use crate::view::style::Weight;
 
 /// The pseudocode of a leader.
 pub(super) const LEADER: [CodeLine; 12] = [
-    ("P1", 0, "On a command, if leader: put it in the next slot"),
-    ("P2", 1, "otherwise, n ← own ballot, higher than any seen"),
+    (
+        "P1",
+        0,
+        mark!("On a command, if leader: put it in the next slot"),
+    ),
+    (
+        "P2",
+        1,
+        mark!("otherwise, n ← own ballot, higher than any seen"),
+    ),
     (
         "P3",
         1,
-        "send Prepare(n) to the acceptors, once for all slots",
+        mark!("send Prepare(n) to the acceptors, once for all slots"),
     ),
-    ("P4", 0, "On Promise(n, votes): count its sender once"),
+    (
+        "P4",
+        0,
+        mark!("On Promise(n, votes): count its sender once"),
+    ),
     (
         "P5",
         0,
-        "Once a quorum has promised n: in each slot with votes, propose the highest vote’s value",
+        mark!(
+            "Once a quorum has promised n: in each slot with votes, propose the highest vote’s value"
+        ),
     ),
-    ("P6", 1, "in each gap between them, propose a no-op"),
+    ("P6", 1, mark!("in each gap between them, propose a no-op")),
     (
         "P7",
         1,
-        "after them, send Accept(n, slot, v) for new commands, without waiting",
+        mark!("after them, send Accept(n, slot, v) for new commands, without waiting"),
     ),
-    ("P8", 0, "When a command is executed: answer its client"),
-    ("P9", 0, "On timeout: retry with a higher n"),
+    (
+        "P8",
+        0,
+        mark!("When a command is executed: answer its client"),
+    ),
+    ("P9", 0, mark!("On timeout: retry with a higher n")),
     (
         "P10",
         0,
-        "On a client’s command, if not leader: forward it; if the client retries, take over",
+        mark!("On a client’s command, if not leader: forward it; if the client retries, take over"),
     ),
     (
         "P11",
         0,
-        "With heartbeats, while leader: tell all servers how much of the log is chosen",
+        mark!("With heartbeats, while leader: tell all servers how much of the log is chosen"),
     ),
     (
         "P12",
         0,
-        "With heartbeats, if no leader is heard in time: start a higher n",
+        mark!("With heartbeats, if no leader is heard in time: start a higher n"),
     ),
 ];
 
@@ -52,17 +71,17 @@ pub(super) const CLIENT: [CodeLine; 3] = [
     (
         "C1",
         0,
-        "One command at a time: ask the server that answered last",
+        mark!("One command at a time: ask the server that answered last"),
     ),
     (
         "C2",
         0,
-        "On its reply: the command is done; send the next one",
+        mark!("On its reply: the command is done; send the next one"),
     ),
     (
         "C3",
         0,
-        "On timeout: send the same command to the next server",
+        mark!("On timeout: send the same command to the next server"),
     ),
 ];
 
@@ -71,22 +90,22 @@ pub(super) const ACCEPTOR: [CodeLine; 7] = [
     (
         "A1",
         0,
-        "Store promised and each slot’s vote on disk: they survive a crash",
+        mark!("Store promised and each slot’s vote on disk: they survive a crash"),
     ),
-    ("A2", 0, "On Prepare(n), if n > promised:"),
+    ("A2", 0, mark!("On Prepare(n), if n > promised:")),
     (
         "A3",
         1,
-        "promised ← n, for all slots; answer Promise(n, the votes of all slots)",
+        mark!("promised ← n, for all slots; answer Promise(n, the votes of all slots)"),
     ),
-    ("A4", 1, "otherwise, answer Nack(n, promised)"),
-    ("A5", 0, "On Accept(n, slot, v), if n ≥ promised:"),
+    ("A4", 1, mark!("otherwise, answer Nack(n, promised)")),
+    ("A5", 0, mark!("On Accept(n, slot, v), if n ≥ promised:")),
     (
         "A6",
         1,
-        "promised ← n; vote[slot] ← (n, v); tell all replicas Accepted(n, slot, v)",
+        mark!("promised ← n; vote[slot] ← (n, v); tell all replicas Accepted(n, slot, v)"),
     ),
-    ("A7", 1, "otherwise, answer Nack(n, promised)"),
+    ("A7", 1, mark!("otherwise, answer Nack(n, promised)")),
 ];
 
 /// The pseudocode of a replica.
@@ -94,19 +113,19 @@ pub(super) const REPLICA: [CodeLine; 4] = [
     (
         "L1",
         0,
-        "On Accepted(n, slot, v): count its sender once, for n and this slot",
+        mark!("On Accepted(n, slot, v): count its sender once, for n and this slot"),
     ),
     (
         "L2",
         0,
-        "Once a quorum has voted in n: v is chosen for the slot",
+        mark!("Once a quorum has voted in n: v is chosen for the slot"),
     ),
     (
         "L3",
         0,
-        "Execute chosen slots in order; skip commands already executed",
+        mark!("Execute chosen slots in order; skip commands already executed"),
     ),
-    ("L4", 0, "Ask other servers for missing slots"),
+    ("L4", 0, mark!("Ask other servers for missing slots")),
 ];
 
 /// The lines that membership changes add.
@@ -114,22 +133,22 @@ pub(super) const MEMBERSHIP: [CodeLine; 4] = [
     (
         "M1",
         0,
-        "A change chosen in slot s governs the slots from s + α on",
+        mark!("A change chosen in slot s governs the slots from s + α on"),
     ),
     (
         "M2",
         0,
-        "Propose in slot s, and count its votes, only once all slots up to s − α are chosen",
+        mark!("Propose in slot s, and count its votes, only once all slots up to s − α are chosen"),
     ),
     (
         "M3",
         0,
-        "Run both phases in the slot’s configuration: a new one needs a new ballot",
+        mark!("Run both phases in the slot’s configuration: a new one needs a new ballot"),
     ),
     (
         "M4",
         0,
-        "Once a change is chosen, fill its window with no-ops; a removed server then stops",
+        mark!("Once a change is chosen, fill its window with no-ops; a removed server then stops"),
     ),
 ];
 
@@ -138,27 +157,29 @@ pub(super) const LEASE: [CodeLine; 5] = [
     (
         "R1",
         0,
-        "On a heartbeat for n ≥ promised: store a grant on disk, and answer Grant(n)",
+        mark!("On a heartbeat for n ≥ promised: store a grant on disk, and answer Grant(n)"),
     ),
     (
         "R2",
         0,
-        "While a grant runs: neither promise nor vote for another server",
+        mark!("While a grant runs: neither promise nor vote for another server"),
     ),
     (
         "R3",
         0,
-        "Once a quorum has granted: the lease runs from the heartbeat, minus the clock error",
+        mark!(
+            "Once a quorum has granted: the lease runs from the heartbeat, minus the clock error"
+        ),
     ),
     (
         "R4",
         0,
-        "On a read, with a lease and all reported slots executed: answer from own state",
+        mark!("On a read, with a lease and all reported slots executed: answer from own state"),
     ),
     (
         "R5",
         1,
-        "otherwise, put it in the log; only the leader replies to clients",
+        mark!("otherwise, put it in the log; only the leader replies to clients"),
     ),
 ];
 

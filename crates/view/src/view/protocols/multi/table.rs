@@ -1,7 +1,7 @@
 //! Converts the newest slots of the replicated log to the protocol-independent `Table` that is drawn in exported
 //! pictures.
 
-use crate::base::phrase;
+use crate::base::{mark, phrase, t, tp};
 use crate::protocol::Any;
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
@@ -9,9 +9,9 @@ use crate::view::log_table::{self, LogTable, State, in_cell, shown_vote};
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 const LEGEND: [(Mark, &str); 3] = [
-    (Mark::Pale, "voted"),
-    (Mark::Framed, "known to be chosen"),
-    (Mark::Wrong, "conflict"),
+    (Mark::Pale, mark!("voted")),
+    (Mark::Framed, mark!("known to be chosen")),
+    (Mark::Wrong, mark!("conflict")),
 ];
 
 /// Builds the table of the replicated log. It records no events, because the log is part of the cluster's state.
@@ -29,17 +29,20 @@ impl Tabulator<Any> for LogTabulator {
         let column = |column: &log_table::Column| {
             let (summary, tone) = match column.chosen {
                 _ if moment.cluster.has_conflict_in(column.slot) => {
-                    ("✗ conflict".into(), Tone::Violation)
+                    (t!("✗ conflict").into(), Tone::Violation)
                 }
                 Some(value) => (
                     format!("◆ {}", in_cell(moment.cluster, value).0),
                     Tone::Chosen,
                 ),
-                None => (if column.is_gap { "gap" } else { "" }.into(), Tone::Plain),
+                None => (
+                    if column.is_gap { t!("gap") } else { "" }.into(),
+                    Tone::Plain,
+                ),
             };
             Column {
                 key: column.slot as usize,
-                title: phrase![format!("slot {}", column.slot)],
+                title: phrase![t!("slot {slot}", slot = column.slot)],
                 summary,
                 tone,
                 ..Column::default()
@@ -83,10 +86,10 @@ fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize
         hue: Some(Hues(moment.setup).of_vote(vote)),
         text: in_cell(moment.cluster, vote.value).0,
         detail: match is_own.then_some(vote.ballot) {
-            None => phrase!["learned"],
+            None => tp!("learned"),
             // An author's label, such as 5, could be taken for a part of the command.
             Some(ballot) if moment.setup.extensions.labels.get(ballot).is_some() => {
-                phrase!["ballot ", moment.names.ballot(ballot)]
+                tp!("ballot {ballot}", ballot = moment.names.ballot(ballot))
             }
             Some(ballot) => phrase![moment.names.ballot(ballot)],
         },

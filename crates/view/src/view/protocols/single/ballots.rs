@@ -3,7 +3,7 @@
 //! Each column is an [`Attempt`]: one proposer's use of a ballot. One vote may be highlighted as the [`Source`] of a
 //! ballot's value or of a violation.
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase, shorten};
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, mark, phrase, shorten, t};
 use crate::protocol::{Any, Invariant, StepSummary};
 use crate::simulation::{Cluster, Event, Fact, Names, Stored};
 use crate::view::description::{Moment, Tabulator};
@@ -12,10 +12,10 @@ use crate::view::progress::progress;
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 const LEGEND: [(Mark, &str); 4] = [
-    (Mark::Ring, "promised"),
-    (Mark::Filled, "voted"),
-    (Mark::Pale, "earlier vote"),
-    (Mark::Cross, "refused"),
+    (Mark::Ring, mark!("promised")),
+    (Mark::Filled, mark!("voted")),
+    (Mark::Pale, mark!("earlier vote")),
+    (Mark::Cross, mark!("refused")),
 ];
 
 /// If two values share a prefix of at least this many characters, they could look alike in a cell.
@@ -224,8 +224,8 @@ impl Ballots {
             attempt: index,
             report: None,
             reason: match voted.vote_lost_by.contains(acceptor) {
-                true => format!("lost in a crash, not told to {ballot}"),
-                false => format!("missing from its promise to {ballot}"),
+                true => t!("lost in a crash, not told to {ballot}"),
+                false => t!("missing from its promise to {ballot}"),
             },
         })
     }
@@ -240,11 +240,7 @@ impl Ballots {
                 && it.ballot <= vote.ballot
                 && it.voted_by.contains(acceptor)
         };
-        let fate = if attempt.proposal == Some(vote.value) {
-            "adopted"
-        } else {
-            "ignored"
-        };
+        let ballot = names.ballot_text(attempt.ballot);
         Some(Source {
             acceptor,
             attempt: self.attempts.iter().rposition(was_cast)?,
@@ -253,10 +249,10 @@ impl Ballots {
                 .iter()
                 .find(|(it, _)| *it == acceptor)
                 .map(|(_, event)| *event),
-            reason: format!(
-                "highest reported to {}, {fate}",
-                names.ballot_text(attempt.ballot)
-            ),
+            reason: match attempt.proposal == Some(vote.value) {
+                true => t!("highest reported to {ballot}, adopted"),
+                false => t!("highest reported to {ballot}, ignored"),
+            },
         })
     }
 
@@ -271,8 +267,8 @@ impl Ballots {
             attempt,
             report: None,
             reason: match self.attempts.iter().any(is_lost) {
-                true => format!("promise to {promised} lost in a crash"),
-                false => format!("voted after promising {promised}"),
+                true => t!("promise to {promised} lost in a crash"),
+                false => t!("voted after promising {promised}"),
             },
         })
     }
@@ -406,11 +402,14 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     let (tone, quorums) = (attempt.tone(cluster), cluster.quorums());
     let value = attempt.proposal.unwrap_or(attempt.own_value);
     let summary = match tone {
-        Tone::Chosen => "◆ chosen".into(),
-        Tone::Violation => "✗ also chosen".into(),
+        Tone::Chosen => t!("◆ chosen").into(),
+        Tone::Violation => t!("✗ also chosen").into(),
         Tone::Plain if attempt.voted_by.is_empty() => match attempt.refusers().len() {
-            0 => format!("{} promised", attempt.promised_by.len()),
-            count => format!("{count} refused"),
+            0 => t!(
+                "{count} promised" | "{count} promised",
+                count = attempt.promised_by.len()
+            ),
+            count => t!("{count} refused" | "{count} refused"),
         },
         Tone::Plain => progress(quorums.votes().count(&attempt.voted_by), "vote"),
     };

@@ -1,6 +1,6 @@
 //! What the diagrams show of the steps of single-decree Paxos and first-vote-wins.
 
-use crate::base::{Ballot, ProcessId, Vote, phrase};
+use crate::base::{Ballot, ProcessId, Vote, t};
 use crate::protocol::naive;
 use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step, ValueSource};
 use crate::simulation::Names;
@@ -70,6 +70,6 @@ pub fn first_vote_gist(names: &Names, id: ProcessId, step: &naive::Step) -> Opti
 }
 
 fn learns(names: &Names, id: ProcessId, vote: Vote, tone: Tone) -> Gist {
-    let text = phrase![names.process(id), " learns ", names.value_text(vote.value)];
-    Gist::Says(text.to_string(), tone)
+    let (name, value) = (names.name(id), names.value_text(vote.value));
+    Gist::Says(t!("{name} learns {value}"), tone)
 }

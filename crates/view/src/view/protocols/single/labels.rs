@@ -1,6 +1,6 @@
 //! The labels of the messages of single-decree Paxos and first-vote-wins.
 
-use crate::base::{Phrase, Token, phrase};
+use crate::base::{Ballot, Phrase, Token, phrase, tp};
 use crate::protocol::{naive, single};
 use crate::simulation::Names;
 
@@ -31,10 +31,14 @@ pub fn label(names: &Names, message: &single::Message, brief: bool) -> Phrase {
             phrase!["Accepted ", ballot, " ", value(of)]
         }
         single::Message::Nack { .. } if brief => phrase!["Nack ", ballot],
-        single::Message::Nack { promised, .. } => {
-            phrase!["Nack ", ballot, ": promised ", names.ballot(promised)]
-        }
+        single::Message::Nack { promised, .. } => nack_label(names, message.ballot(), promised),
     }
+}
+
+/// Returns the full label of a `Nack`, which Multi-Paxos has too.
+pub fn nack_label(names: &Names, ballot: Ballot, promised: Ballot) -> Phrase {
+    let reason = tp!("promised {ballot}", ballot = names.ballot(promised));
+    phrase!["Nack ", names.ballot(ballot), ": "].and(reason)
 }
 
 pub fn first_vote_label(names: &Names, message: &naive::Message) -> Phrase {

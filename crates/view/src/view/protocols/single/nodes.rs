@@ -4,7 +4,7 @@
 //! It also covers first-vote-wins (`naive`), a simpler protocol without ballots.
 
 use crate::base::{
-    Ballot, Phrase, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten,
+    Ballot, Phrase, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten, t, tp,
 };
 use crate::protocol::Tally;
 use crate::protocol::single::{Phase, Proposer};
@@ -34,7 +34,10 @@ pub fn node(
             };
             (Tint::Vote(vote), texts)
         });
-        let (promised, voted) = (Field::new("promised", promise), Field::new("voted", vote));
+        let (promised, voted) = (
+            Field::new(t!("promised"), promise),
+            Field::new(t!("voted"), vote),
+        );
         node.emblem = Some((promised.tint, voted.tint));
         // First-vote-wins has no promises.
         node.fields
@@ -43,32 +46,13 @@ pub fn node(
     }
     if roles.proposer {
         node.fields.push(proposal(names, process, planned));
-        let ballot = match phase(process) {
-            Some(Phase::Preparing { ballot, .. }) => Some(("prepare ", ballot)),
-            Some(Phase::Accepting { ballot, .. }) => Some(("accept ", ballot)),
-            Some(Phase::Done { ballot, .. }) => Some(("done ", ballot)),
-            Some(Phase::Idle) | None => None,
-        };
-        if let Some((verb, &ballot)) = ballot {
-            let ballot = names.ballot(ballot);
-            node.activity = match refusals(process).map(ProcessSet::len) {
-                Some(count) => {
-                    let nacks = format!("{count} Nack{}", if count == 1 { "" } else { "s" });
-                    vec![
-                        phrase![ballot.clone(), format!(": {nacks}")],
-                        phrase![nacks],
-                    ]
-                }
-                None => vec![phrase![verb, ballot.clone()]],
-            };
-            node.activity.push(phrase![ballot]);
-        }
+        node.activity = activity(names, process);
         node.meter = answers(quorums, process).map(|(count, _)| count);
     }
     if roles.learner {
         let learned = learned(process).map(|it| (Tint::Learned, vec![phrase![value(it.value)]]));
         node.badges.extend(learned.as_ref().map(|_| Badge::Learned));
-        node.fields.push(Field::new("learned", learned));
+        node.fields.push(Field::new(t!("learned"), learned));
         if let Some(tally) = latest_tally(process).filter(|_| roles == Roles::LEARNER) {
             node.activity = vec![phrase![progress(
                 quorums.votes().count(&tally.voted_by),
@@ -77,6 +61,33 @@ pub fn node(
         }
     }
     node
+}
+
+/// Returns the texts for a proposer's phase and ballot, longest first. An idle proposer has none.
+fn activity(names: &Names, process: &Process) -> Vec<Phrase> {
+    let Some(
+        phase @ (Phase::Preparing { ballot, .. }
+        | Phase::Accepting { ballot, .. }
+        | Phase::Done { ballot, .. }),
+    ) = phase(process)
+    else {
+        return Vec::new();
+    };
+    let ballot = names.ballot(*ballot);
+    let mut texts = match (refusals(process).map(ProcessSet::len), phase) {
+        (Some(count), _) => {
+            let nacks = t!("{count} Nack" | "{count} Nacks");
+            vec![
+                tp!("{label}: {text}", label = ballot, text = nacks),
+                phrase![nacks],
+            ]
+        }
+        (_, Phase::Preparing { .. }) => vec![tp!("a proposer’s phase" @ "prepare {ballot}")],
+        (_, Phase::Accepting { .. }) => vec![tp!("a proposer’s phase" @ "accept {ballot}")],
+        _ => vec![tp!("a proposer’s phase" @ "done {ballot}")],
+    };
+    texts.push(phrase![ballot]);
+    texts
 }
 
 /// Returns the texts for a ballot: the full one, and ones with only the first letters of a long proposer name.
@@ -107,9 +118,9 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
         _ => None,
     };
     let name = if proposed.is_some() {
-        "proposes"
+        t!("proposes")
     } else {
-        "wants"
+        t!("wants")
     };
     let displaced = own.filter(|own| proposed.is_some_and(|value| value != *own));
     let tint = displaced.map_or(Tint::Own, |_| Tint::GivesWay);
@@ -134,49 +145,49 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
     if let Some((counted, what)) = answers(quorums, process).filter(|_| !is_remote && !is_done) {
         lines.push(phrase![progress(counted, what)]);
         lines.extend(
-            refusals(process).map(|acceptors| phrase!["refused by "].and(names.list(acceptors))),
+            refusals(process).map(|acceptors| tp!("refused by {who}", who = names.list(acceptors))),
         );
     }
     let own = process.node.proposer().and_then(Proposer::own_value);
-    let value = match phase(process) {
-        Some(Phase::Preparing { .. }) => own.map(|value| ("wants ", value)),
-        Some(Phase::Accepting { value, .. }) => Some(("sends ", *value)),
-        Some(Phase::Done { value, .. }) => Some(("knows ", *value)),
+    let value = |value: &Value| names.value(*value);
+    lines.extend(match phase(process) {
+        Some(Phase::Preparing { .. }) => own.map(|it| tp!("wants {value}", value = value(&it))),
+        Some(Phase::Accepting { value: it, .. }) => Some(tp!("sends {value}", value = value(it))),
+        Some(Phase::Done { value: it, .. }) => Some(tp!("knows {value}", value = value(it))),
         Some(Phase::Idle) => None,
-        None => process
-            .node
-            .naive()
-            .and_then(|node| Some(("proposes ", node.own_value?))),
-    };
-    lines.extend(value.map(|(verb, value)| phrase![verb, names.value(value)]));
+        None => {
+            let own = process.node.naive().and_then(|node| node.own_value);
+            own.map(|it| tp!("proposes {value}", value = value(&it)))
+        }
+    });
     if let Some(stored) = process.node.acceptor() {
-        lines.extend(
-            stored
-                .promised()
-                .map(|it| phrase!["promised ", names.ballot(it)]),
-        );
+        let promised = stored.promised().map(|it| names.ballot(it));
+        lines.extend(promised.map(|ballot| tp!("promised {ballot}")));
         if let Some(vote) = stored.vote() {
-            let mut line = phrase!["voted ", names.value(vote.value)];
-            if !vote.ballot.is_none() {
-                line.0.extend([" in ".into(), names.ballot(vote.ballot)]);
-            }
-            lines.push(line);
+            let value = value(&vote.value);
+            lines.push(match vote.ballot.is_none() {
+                true => tp!("voted {value}"),
+                false => tp!(
+                    "voted {value} in {ballot}",
+                    ballot = names.ballot(vote.ballot)
+                ),
+            });
         }
     }
     if let Some(vote) = learned(process) {
-        lines.push(phrase!["learned ", names.value(vote.value)]);
+        lines.push(tp!("learned {value}", value = value(&vote.value)));
     } else if let Some(Tally {
         vote,
         voted_by,
         elsewhere,
     }) = latest_tally(process)
     {
-        let votes = progress(quorums.votes().count(voted_by), "vote");
+        let progress = progress(quorums.votes().count(voted_by), "vote");
         // Name the value instead of the ballot if there are no ballots, or if a broken rule has added votes from other
         // ballots (`elsewhere`).
         lines.push(match elsewhere.is_empty() && !vote.ballot.is_none() {
-            true => phrase![votes, " in ", names.ballot(vote.ballot)],
-            false => phrase![votes, " for ", names.value(vote.value)],
+            true => tp!("{progress} in {ballot}", ballot = names.ballot(vote.ballot)),
+            false => tp!("{progress} for {value}", value = value(&vote.value)),
         });
     }
     lines

@@ -1,6 +1,7 @@
 //! The roles, settings, pseudocode and legend that the web page offers for single-decree Paxos, and for
 //! first-vote-wins, a simpler protocol without ballots.
 
+use crate::base::mark;
 use crate::simulation::{Backoff, Roles};
 use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol};
 use crate::view::style::Outline;
@@ -17,44 +18,44 @@ pub const MESSAGES: [(Symbol, &str); 5] = [
 ];
 
 pub const PAXOS: Profile = Profile {
-    sandbox: "Single-decree",
+    sandbox: mark!("Single-decree"),
     starter: None,
     example: "late-proposer",
     arrangement: Arrangement::Columns,
     has_panel: false,
     palette: &[
-        (Roles::PROPOSER, "proposer"),
-        (Roles::ACCEPTOR, "acceptor"),
-        (Roles::LEARNER, "learner"),
+        (Roles::PROPOSER, mark!("proposer")),
+        (Roles::ACCEPTOR, mark!("acceptor")),
+        (Roles::LEARNER, mark!("learner")),
     ],
     input: Input {
-        label: "Value",
-        placeholder: "Type a value",
-        prompt: "Select a proposer and type a value.",
-        missing: "Type a value to propose.",
+        label: mark!("Value"),
+        placeholder: mark!("Type a value"),
+        prompt: mark!("Select a proposer and type a value."),
+        missing: mark!("Type a value to propose."),
         check: |_| Ok(()),
         is_sequence: false,
     },
     settings: |setup| Vec::from_iter(Setting::timeout(setup)),
     legend: |_| MESSAGES.into(),
     code: &[
-        ("Proposer", &steps::PROPOSER),
-        ("Acceptor", &steps::ACCEPTOR),
-        ("Learner", &steps::LEARNER),
+        (mark!("Proposer"), &steps::PROPOSER),
+        (mark!("Acceptor"), &steps::ACCEPTOR),
+        (mark!("Learner"), &steps::LEARNER),
     ],
     extensions: [&[], &[]],
     bounds: &[Bound::Ballots],
     liveness: "a value is eventually chosen",
     backoff: Backoff::Random,
-    why_fixed: "Acceptors are fixed within a run",
+    why_fixed: mark!("Acceptors are fixed within a run"),
 };
 
 pub const FIRST_VOTE: Profile = Profile {
     legend: |_| Vec::new(),
     code: &[
-        ("Proposer", &steps::FIRST_VOTE_PROPOSER),
-        ("Acceptor", &steps::FIRST_VOTE_ACCEPTOR),
-        ("Learner", &steps::FIRST_VOTE_LEARNER),
+        (mark!("Proposer"), &steps::FIRST_VOTE_PROPOSER),
+        (mark!("Acceptor"), &steps::FIRST_VOTE_ACCEPTOR),
+        (mark!("Learner"), &steps::FIRST_VOTE_LEARNER),
     ],
     bounds: &[],
     backoff: Backoff::None,

@@ -1,6 +1,7 @@
 //! The pseudocode of single-decree Paxos and of first-vote-wins (`naive`), a simpler protocol without ballots. This
 //! file also says which lines each step of a process executes, and how prominent the step is in the event list.
 
+use crate::base::mark;
 use crate::protocol::naive;
 use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step, ValueSource};
 use crate::view::profile::CodeLine;
@@ -8,19 +9,19 @@ use crate::view::style::Weight;
 
 /// The pseudocode of a proposer.
 pub const PROPOSER: [CodeLine; 9] = [
-    ("P1", 0, "To propose v:"),
-    ("P2", 1, "n ← own ballot, higher than any seen"),
-    ("P3", 1, "send Prepare(n) to the acceptors"),
-    ("P4", 0, "On Promise(n, vote): count its sender once"),
+    ("P1", 0, mark!("To propose v:")),
+    ("P2", 1, mark!("n ← own ballot, higher than any seen")),
+    ("P3", 1, mark!("send Prepare(n) to the acceptors")),
+    ("P4", 0, mark!("On Promise(n, vote): count its sender once")),
     (
         "P5",
         0,
-        "Once a quorum has promised n, if any reported a vote: v ← the highest vote’s value",
+        mark!("Once a quorum has promised n, if any reported a vote: v ← the highest vote’s value"),
     ),
-    ("P6", 1, "send Accept(n, v) to the acceptors"),
-    ("P7", 0, "On Accepted(n, v): count its sender once"),
-    ("P8", 0, "Once a quorum has voted in n: v is chosen"),
-    ("P9", 0, "On timeout: retry with a higher n"),
+    ("P6", 1, mark!("send Accept(n, v) to the acceptors")),
+    ("P7", 0, mark!("On Accepted(n, v): count its sender once")),
+    ("P8", 0, mark!("Once a quorum has voted in n: v is chosen")),
+    ("P9", 0, mark!("On timeout: retry with a higher n")),
 ];
 
 /// The pseudocode of an acceptor.
@@ -28,42 +29,61 @@ pub const ACCEPTOR: [CodeLine; 8] = [
     (
         "A1",
         0,
-        "Store promised and vote on disk: they survive a crash",
+        mark!("Store promised and vote on disk: they survive a crash"),
     ),
-    ("A2", 0, "On Prepare(n), if n > promised:"),
-    ("A3", 1, "promised ← n; answer Promise(n, vote)"),
-    ("A4", 1, "otherwise, answer Nack(n, promised)"),
-    ("A5", 0, "On Accept(n, v), if n ≥ promised:"),
-    ("A6", 1, "promised ← n"),
+    ("A2", 0, mark!("On Prepare(n), if n > promised:")),
+    ("A3", 1, mark!("promised ← n; answer Promise(n, vote)")),
+    ("A4", 1, mark!("otherwise, answer Nack(n, promised)")),
+    ("A5", 0, mark!("On Accept(n, v), if n ≥ promised:")),
+    ("A6", 1, mark!("promised ← n")),
     (
         "A7",
         1,
-        "vote ← (n, v); tell learners and proposer Accepted(n, v)",
+        mark!("vote ← (n, v); tell learners and proposer Accepted(n, v)"),
     ),
-    ("A8", 1, "otherwise, answer Nack(n, promised)"),
+    ("A8", 1, mark!("otherwise, answer Nack(n, promised)")),
 ];
 
 /// The pseudocode of a learner.
 pub const LEARNER: [CodeLine; 2] = [
-    ("L1", 0, "On Accepted(n, v): count its sender once, for n"),
-    ("L2", 0, "Once a quorum has voted in n: v is learned"),
+    (
+        "L1",
+        0,
+        mark!("On Accepted(n, v): count its sender once, for n"),
+    ),
+    ("L2", 0, mark!("Once a quorum has voted in n: v is learned")),
 ];
 
 /// The pseudocode of a proposer in first-vote-wins.
-pub const FIRST_VOTE_PROPOSER: [CodeLine; 1] =
-    [("P1", 0, "To propose v: send Suggest(v) to the acceptors")];
+pub const FIRST_VOTE_PROPOSER: [CodeLine; 1] = [(
+    "P1",
+    0,
+    mark!("To propose v: send Suggest(v) to the acceptors"),
+)];
 
 /// The pseudocode of an acceptor in first-vote-wins.
 pub const FIRST_VOTE_ACCEPTOR: [CodeLine; 3] = [
-    ("A1", 0, "Store the vote on disk: it survives a crash"),
-    ("A2", 0, "On Suggest(v), if it has not voted: vote ← v"),
-    ("A3", 1, "either way, tell the learners Voted(vote)"),
+    (
+        "A1",
+        0,
+        mark!("Store the vote on disk: it survives a crash"),
+    ),
+    (
+        "A2",
+        0,
+        mark!("On Suggest(v), if it has not voted: vote ← v"),
+    ),
+    ("A3", 1, mark!("either way, tell the learners Voted(vote)")),
 ];
 
 /// The pseudocode of a learner in first-vote-wins.
 pub const FIRST_VOTE_LEARNER: [CodeLine; 2] = [
-    ("L1", 0, "On Voted(v): count its sender once, for v"),
-    ("L2", 0, "Once a quorum has voted for v: v is learned"),
+    ("L1", 0, mark!("On Voted(v): count its sender once, for v")),
+    (
+        "L2",
+        0,
+        mark!("Once a quorum has voted for v: v is learned"),
+    ),
 ];
 
 /// Returns the ids of the lines that a step ran.
