@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::named_enum;
+use crate::base::{named_enum, t};
 use crate::checker::ModelError;
 use crate::protocol::ProtocolName;
 use crate::scenario::fields::quoted;
@@ -174,19 +174,28 @@ impl fmt::Display for ExportError {
                 format,
                 limit,
                 unit,
-            } => match View::named(format) {
-                Some(_) => write!(
-                    f,
-                    "the run is too large to read in the view {format}: the limit is {limit} {unit}; shorten the script, \
-                     or trim the run with Start here and End here under Add note, or with --from and --to"
-                ),
-                None => write!(
-                    f,
-                    "the run is too long for {format}: the limit is {limit} {unit}"
-                ),
-            },
+            } => f.write_str(&too_long(format, *limit, unit)),
         }
     }
 }
 
 impl std::error::Error for ExportError {}
+
+/// Explains that a run exceeds a limit. Readers see this in place of a diagram.
+fn too_long(format: &str, count: usize, unit: &str) -> String {
+    let limit = match unit {
+        "rows" => t!("{count} row" | "{count} rows"),
+        "columns" => t!("{count} column" | "{count} columns"),
+        "processes" => t!("{count} process" | "{count} processes"),
+        "events" => t!("{count} event" | "{count} events"),
+        _ => format!("{count} {unit}"),
+    };
+    match View::named(format) {
+        Some(_) => t!(
+            "the run is too large to read in the view {format}: the limit is {limit}; shorten the script, \
+             or trim the run with Start here and End here under Add note, or with --from and --to"
+        ),
+        None if format == "a video" => t!("the run is too long for a video: the limit is {limit}"),
+        None => t!("the run is too long for {format}: the limit is {limit}"),
+    }
+}

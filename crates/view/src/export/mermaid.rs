@@ -4,18 +4,22 @@
 
 use std::fmt::Write as _;
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::protocol::Milestone;
 use crate::simulation::{Envelope, Event, Fact, Millis};
+use crate::view::letters::columns;
 
-use super::film::{broken_rules, unusual_quorums, wrapped};
+use super::film::{broken_rules, unusual_quorums};
+use super::language::comma_list;
 use super::names::{one_line, visible};
 use super::transcript::{Transcript, is_ignored};
+use super::wrap::wrapped;
 use crate::view::description::Described;
 
 /// Mermaid's default `maxTextSize`, in UTF-16 code units.
 const MAX_TEXT_SIZE: usize = 50_000;
-/// The most characters in a line of an author's note.
+/// The most columns in a line of an author's note.
 const NOTE_WIDTH: f64 = 64.0;
 
 impl<P: Described> Transcript<'_, P> {
@@ -65,10 +69,10 @@ fn diagram<P: Described>(played: &Transcript<P>, notes: &[(usize, String)]) -> S
     let (from, to) = (played.part.start(), played.part.end());
     let now = played.cluster.now();
     if *from != Millis(0) || *to < now {
-        out.note_over_all(format!(
-            "from {} to {} of the run",
-            played.moment(from.0),
-            played.moment(to.min(&now).0)
+        out.note_over_all(t!(
+            "from {start} to {end} of the run",
+            start = played.moment(from.0),
+            end = played.moment(to.min(&now).0)
         ));
     }
     let mut notes = notes.iter().peekable();
@@ -89,10 +93,12 @@ fn diagram<P: Described>(played: &Transcript<P>, notes: &[(usize, String)]) -> S
     // These messages are in flight at the end of the run, so list them only if the end is shown.
     let open = played.cluster.under_way();
     for envelope in open.filter(|_| *to >= now && !played.cluster.is_scripted()) {
-        let held = if envelope.held { "held" } else { "in flight" };
         let message = played.message(&envelope.message);
         let to = visible(&setup.spec(envelope.to).name);
-        let says = format!("{message} to {to} is {held} at the end");
+        let says = match envelope.held {
+            true => t!("{message} to {to} is held at the end"),
+            false => t!("{message} to {to} is in flight at the end"),
+        };
         out.note(&participant(envelope.from), &says);
     }
     out.text
@@ -119,20 +125,19 @@ impl<P: Described> Diagram<'_, P> {
         // Declare all participants first. Otherwise Mermaid orders them by their first message.
         for id in setup.ids() {
             let spec = setup.spec(id);
-            let roles = spec.roles.names().collect::<Vec<_>>().join(", ");
+            let roles = comma_list(spec.roles.names().map(translate));
             let label = safe(&format!("{} ({roles})", visible(&spec.name)));
             let _ = writeln!(self.text, "    participant p{} as {label}", id.0);
         }
     }
 
     /// Draws a message with this Mermaid arrow. `--` makes it dashed, `)` gives it an open head, and `x` a cross.
-    fn arrow(&mut self, arrow: &str, at: Millis, envelope: &Envelope<P::Message>, more: &str) {
+    fn arrow(&mut self, arrow: &str, at: Millis, envelope: &Envelope<P::Message>, says: String) {
         let Envelope { from, to, .. } = envelope;
-        let message = self.played.message(&envelope.message);
-        let time = self
-            .time(at)
-            .map_or(String::new(), |time| format!(", {time}"));
-        let label = safe(&format!("{message}{more}{time}"));
+        let label = safe(&match self.time(at) {
+            Some(time) => t!("{event}, {time}", event = says),
+            None => says,
+        });
         let _ = writeln!(self.text, "    p{}{arrow}p{}: {label}", from.0, to.0);
     }
 
@@ -146,7 +151,7 @@ impl<P: Described> Diagram<'_, P> {
 
     /// Adds a note over all participants, and wraps it, which Mermaid does not.
     fn long_note(&mut self, text: &str) {
-        let lines = wrapped(text, NOTE_WIDTH, &|text| text.chars().count() as f64);
+        let lines = wrapped(text, NOTE_WIDTH, &|text| columns(text) as f64);
         let lines = Vec::from_iter(lines.iter().map(|line| safe(line)));
         let _ = writeln!(
             self.text,
@@ -166,9 +171,11 @@ impl<P: Described> Diagram<'_, P> {
     }
 
     fn event(&mut self, Event { at, fact }: &Event<P>, index: usize) {
-        let time = self.time(*at).map_or(String::new(), |time| time + ": ");
-        let played = self.played;
-        let says = || time.clone() + &played.describe(fact);
+        let (played, time) = (self.played, self.time(*at));
+        let says = || match &time {
+            Some(label) => t!("{label}: {text}", text = played.describe(fact)),
+            None => played.describe(fact),
+        };
         match fact {
             Fact::Delivered(envelope) => {
                 let line = if P::style_of(self.played.setup(), envelope).is_answer {
@@ -180,12 +187,13 @@ impl<P: Described> Diagram<'_, P> {
                 let is_uncounted = is_ignored(&played.names, played.events, index)
                     && P::arrow(&played.names, played.cluster, envelope)
                         .is_some_and(|it| !it.reports.is_empty());
-                self.arrow(
-                    line,
-                    *at,
-                    envelope,
-                    if is_uncounted { ", not counted" } else { "" },
-                );
+                let message = played.message(&envelope.message);
+                let says = if is_uncounted {
+                    t!("{message}, not counted")
+                } else {
+                    message
+                };
+                self.arrow(line, *at, envelope, says);
             }
             Fact::Lost { envelope, .. } => {
                 let line = if P::style_of(self.played.setup(), envelope).is_answer {
@@ -193,7 +201,8 @@ impl<P: Described> Diagram<'_, P> {
                 } else {
                     "-x"
                 };
-                self.arrow(line, *at, envelope, " is lost");
+                let message = played.message(&envelope.message);
+                self.arrow(line, *at, envelope, t!("{message} is lost"));
             }
             Fact::Crashed { process, .. }
             | Fact::Restarted { process, .. }

@@ -11,6 +11,7 @@ mod film;
 mod format;
 mod itf;
 pub mod lamport;
+mod language;
 mod markup;
 mod mermaid;
 mod names;
@@ -22,6 +23,7 @@ mod summary;
 mod svg;
 mod tla;
 mod transcript;
+mod wrap;
 
 use paxos_sim::with_protocol;
 

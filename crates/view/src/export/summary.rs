@@ -1,5 +1,7 @@
 //! Summarizes a run in sentences, as the text alternative of an exported picture.
 
+use crate::base::i18n::full_stop;
+use crate::scenario::wording::without_full_stop;
 use crate::scenario::{Occasion, Played};
 use crate::simulation::{Fact, Millis};
 
@@ -22,10 +24,10 @@ pub fn key_sentences(played: &Played, events: usize) -> impl Iterator<Item = (Mi
             )
     });
     matters.map(|event| {
-        let mut says = played.describe(&event.fact);
-        if !says.ends_with('.') {
-            says.push('.');
+        let says = played.describe(&event.fact);
+        match without_full_stop(&says) == says {
+            true => (event.at, full_stop(&says)),
+            false => (event.at, says),
         }
-        (event.at, says)
     })
 }

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use crate::base::Phrase;
+use crate::export::language::shown_title;
 use crate::protocol::Any;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
@@ -24,7 +25,7 @@ impl<'a> Transcript<'a> {
         Self {
             part: played.shown_part().clone(),
             ..Self::new(
-                played.title(),
+                shown_title(played),
                 played.names(),
                 played.cluster(),
                 played.events(),

@@ -1,7 +1,7 @@
 //! A text that is wrapped and measured, with the shape behind it. Every word in a diagram is part of a block, so a
 //! layout that keeps blocks apart has no overlapping labels.
 
-use crate::export::film::wrapped;
+use crate::export::wrap::wrapped;
 use crate::view::area::Area;
 use crate::view::element::Element;
 use crate::view::geometry::Point;

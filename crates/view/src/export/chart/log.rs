@@ -1,8 +1,10 @@
 //! The log view: the table of a replicated log that animations show too, with room for whole names and commands. Slots
 //! that do not fit continue in a further band below.
 
-use crate::base::phrase;
+use crate::base::i18n::list;
+use crate::base::{phrase, t};
 use crate::export::film::{Grid, Script};
+use crate::export::language::comma_list;
 use crate::simulation::{Cluster, Event, Fact};
 use crate::view::description::{Described, Moment, Tabulator};
 use crate::view::element::Element;
@@ -77,7 +79,7 @@ impl<'a, P: Described> Log<'a, P> {
             for (.., remark) in own {
                 match remark {
                     Remark::Recovered => {
-                        column.title = phrase![format!("slot {}, recovered", column.key)]
+                        column.title = phrase![t!("slot {slot}, recovered", slot = column.key)]
                     }
                     Remark::Conflict(values) => column.summary.clone_from(values),
                 }
@@ -212,14 +214,15 @@ impl<'a, P: Described> Log<'a, P> {
             let cells = self.last.rows.iter().map(|row| (row.id, &row.cells[index]));
             let entries = cells.filter(|(_, cell)| cell.mark != Mark::Empty);
             let entries = entries.map(|(id, cell)| {
-                format!("{} has {} {}", self.source.name(id), cell.text, cell.detail)
+                t!(
+                    "{name} has {command} {ballot}",
+                    name = self.source.name(id),
+                    command = cell.text,
+                    ballot = cell.detail
+                )
             });
-            format!(
-                "{} {}: {}",
-                column.title,
-                column.summary,
-                Vec::from_iter(entries).join(", ")
-            )
+            let label = format!("{} {}", column.title, column.summary);
+            t!("{label}: {text}", text = comma_list(entries))
         };
         self.last.columns.iter().enumerate().map(slot).collect()
     }
@@ -239,7 +242,7 @@ fn remark<P: Described>(source: &Source<P>, index: usize) -> Option<(usize, u32,
             Some((
                 index,
                 slot?,
-                Remark::Conflict(format!("✗ {first} and {second}")),
+                Remark::Conflict(format!("✗ {}", list(vec![first, second]))),
             ))
         }
         _ => None,

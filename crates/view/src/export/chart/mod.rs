@@ -14,6 +14,8 @@ mod style;
 use std::fmt::Write as _;
 use std::ops::RangeInclusive;
 
+use crate::base::i18n::full_stop;
+use crate::base::t;
 use crate::history::Run;
 use crate::scenario::json::{list, quote};
 use crate::scenario::{Played, View};
@@ -22,6 +24,7 @@ use crate::view::geometry::px;
 
 use super::film::Script;
 use super::format::ExportError;
+use super::language::{ends_sentence, lang_attribute, sentence_gap, shown_title};
 use super::markup::{escape, markup};
 use super::names::{one_line, visible};
 use lanes::Lanes;
@@ -153,7 +156,7 @@ impl Chart {
             View::Sequence | View::Cluster => {
                 let it = sequence(&source)?;
                 (
-                    "A sequence diagram of the run.",
+                    t!("A sequence diagram of the run."),
                     it.draw(&mut sheet),
                     it.sentences(),
                     it.shows_choice(),
@@ -164,7 +167,7 @@ impl Chart {
                 let it = lanes(&source)?;
                 it.draw(&mut sheet);
                 (
-                    "What each acceptor does, in order.",
+                    t!("What each acceptor does, in order."),
                     Vec::new(),
                     it.sentences(),
                     it.shows_choice(),
@@ -174,7 +177,7 @@ impl Chart {
                 let it = Log::of(&source).ok_or_else(|| unsuitable(&source, View::Log))?;
                 it.draw(&mut sheet, request.has_history.then_some(script));
                 (
-                    "The servers’ logs, slot by slot.",
+                    t!("The servers’ logs, slot by slot."),
                     Vec::new(),
                     it.sentences(),
                     it.shows_choice(),
@@ -220,7 +223,7 @@ impl Chart {
     /// Returns that chart as an SVG file.
     pub fn picture(played: &Played) -> Option<String> {
         let script = Script::of("svg", played, usize::MAX).ok()?;
-        Some(Self::in_brief(&script, WIDTH)?.svg(played.title()))
+        Some(Self::in_brief(&script, WIDTH)?.svg(shown_title(played)))
     }
 
     /// Draws a run of a built-in protocol for the page, with what is still to come. The result is JSON.
@@ -288,11 +291,12 @@ impl Chart {
     /// Returns the complete chart as an SVG file, which follows the reader's color scheme.
     pub(super) fn svg(&self, title: &str) -> String {
         let ([light, dark], (w, h)) = (sheets(), (px(self.size.0), px(self.size.1)));
+        let (lang, gap) = (lang_attribute(), sentence_gap());
         let current = self.parts.iter().filter(|part| part.until.is_none());
         let body = String::from_iter(current.map(|part| markup(&part.element)));
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" viewBox=\"0 0 {w} {h}\" role=\"img\" \
-             aria-labelledby=\"t d\">\n<title id=\"t\">{}</title>\n<desc id=\"d\">{} {}</desc>\n\
+             aria-labelledby=\"t d\"{lang}>\n<title id=\"t\">{}</title>\n<desc id=\"d\">{}{gap}{}</desc>\n\
              <style>\n{light}@media (prefers-color-scheme: dark) {{\n{dark}}}\n</style>\n\
              <rect class=\"paper\" width=\"{w}\" height=\"{h}\" rx=\"8\"/>\n{body}\n</svg>\n",
             escape(&visible(title)),
@@ -343,12 +347,10 @@ pub(super) fn text<P: Described>(script: &Script<P>, view: View) -> Result<Strin
 fn spoken(sentences: Vec<String>) -> String {
     let sentence = |text: &String| {
         let text = text.trim_start_matches(['◆', '✗', ' ']);
-        let period = if text.ends_with(['.', '!', '?', '。']) {
-            ""
-        } else {
-            "."
-        };
-        [text, period].concat()
+        match ends_sentence(text) {
+            true => text.into(),
+            false => full_stop(&text),
+        }
     };
-    Vec::from_iter(sentences.iter().map(sentence)).join(" ")
+    Vec::from_iter(sentences.iter().map(sentence)).join(&sentence_gap())
 }

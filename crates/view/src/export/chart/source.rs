@@ -1,7 +1,8 @@
 //! The part of a run that a diagram shows, and the sentences that the views share.
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
+use crate::base::{Ballot, ProcessId, ProcessSet, Vote, t};
 use crate::export::film::{Script, broken_rules, unusual_quorums};
+use crate::export::language::comma_list;
 use crate::export::names::visible;
 use crate::export::transcript::is_ignored;
 use crate::simulation::{Cluster, Event, Fact, LossReason, Names, Setup, Stored};
@@ -103,28 +104,43 @@ impl<'a, P: Described> Source<'a, P> {
         CLASSES[Hues(self.setup).of_vote(vote)]
     }
 
-    /// Returns a word with a ballot after it, unless the protocol has no ballots.
-    pub fn with_ballot(&self, word: &str, ballot: Ballot) -> String {
-        let text = format!("{word} {}", self.names.ballot_text(ballot));
-        text.trim_end().into()
+    /// Formats a promise, such as `promise 1.P`.
+    pub fn promise(&self, ballot: Ballot) -> String {
+        t!("promise {ballot}", ballot = self.names.ballot_text(ballot))
+    }
+
+    /// Formats a rejection, with the acceptor's promise if that is higher: `reject 1.P < 1.Q`.
+    pub fn rejection(&self, ballot: Ballot, promised: Option<Ballot>) -> String {
+        let higher = promised.filter(|&promised| promised > ballot);
+        let (has_ballot, ballot) = (!ballot.is_none(), self.names.ballot_text(ballot));
+        match higher.map(|it| self.names.ballot_text(it)) {
+            Some(promised) => t!("reject {ballot} < {promised}"),
+            None if has_ballot => t!("reject {ballot}"),
+            None => t!("reject").into(),
+        }
     }
 
     /// Formats a vote, such as `vote 1.P: Hello`.
     pub fn vote(&self, vote: Vote) -> String {
         let value = self.names.value_text(vote.value);
-        let colon = if vote.ballot.is_none() { "" } else { ":" };
-        format!("{}{colon} {value}", self.with_ballot("vote", vote.ballot))
+        match vote.ballot.is_none() {
+            true => t!("vote {value}"),
+            false => t!(
+                "vote {ballot}: {value}",
+                ballot = self.names.ballot_text(vote.ballot)
+            ),
+        }
     }
 
-    /// Formats a reported vote, such as `voted (1.P, Hello)`.
+    /// Formats a reported vote, such as `(1.P, Hello)`.
     pub fn report(&self, slot: Option<u32>, vote: Vote) -> String {
         let (ballot, value) = (
             self.names.ballot_text(vote.ballot),
             self.names.value_text(vote.value),
         );
         match slot {
-            Some(slot) => format!("voted ({ballot}, slot {slot}, {value})"),
-            None => format!("voted ({ballot}, {value})"),
+            Some(slot) => format!("({ballot}, {}, {value})", t!("slot {slot}")),
+            None => format!("({ballot}, {value})"),
         }
     }
 
@@ -134,9 +150,9 @@ impl<'a, P: Described> Source<'a, P> {
         let is_retry = matches!(previous, Some(Fact::TimedOut { process, .. }) if *process == id);
         let name = self.name(id);
         match value {
-            Some(_) if is_retry => format!("{name} retries"),
-            Some(value) => format!("{name} proposes {value}"),
-            None => format!("{name} runs for leader"),
+            Some(_) if is_retry => t!("{name} retries"),
+            Some(value) => t!("{name} proposes {value}"),
+            None => t!("{name} runs for leader"),
         }
     }
 
@@ -145,15 +161,15 @@ impl<'a, P: Described> Source<'a, P> {
         let (name, value) = (self.name(id), self.names.value_text(it.vote.value));
         let own = it.instead_of.map(|own| self.names.value_text(own));
         let text = match (it.is_ignored, it.slot, own) {
-            (true, None, _) => format!("{name} ignores the vote for {value}"),
-            (true, Some(slot), _) => format!("{name} ignores the vote for {value} in slot {slot}"),
-            (_, Some(slot), _) => format!("{name} adopts the highest vote in slot {slot}: {value}"),
+            (true, None, _) => t!("{name} ignores the vote for {value}"),
+            (true, Some(slot), _) => t!("{name} ignores the vote for {value} in slot {slot}"),
+            (_, Some(slot), _) => t!("{name} adopts the highest vote in slot {slot}: {value}"),
             (_, _, Some(own)) if has_reason => {
-                format!("{name} adopts the highest vote: {value} instead of {own}")
+                t!("{name} adopts the highest vote: {value} instead of {own}")
             }
-            _ if has_reason => format!("{name} adopts the highest vote: {value}"),
-            (_, _, Some(own)) => format!("{name} adopts {value} instead of {own}"),
-            _ => format!("{name} adopts {value}"),
+            _ if has_reason => t!("{name} adopts the highest vote: {value}"),
+            (_, _, Some(own)) => t!("{name} adopts {value} instead of {own}"),
+            _ => t!("{name} adopts {value}"),
         };
         match it.is_ignored {
             true => (text, Tone::Violation),
@@ -164,28 +180,35 @@ impl<'a, P: Described> Source<'a, P> {
     /// Describes a choice. `before` is an earlier one.
     pub fn choice(&self, slot: Option<u32>, vote: Vote, before: Option<Vote>) -> (String, Tone) {
         let value = self.names.value_text(vote.value);
-        let place = slot.map_or(String::new(), |slot| format!(" in slot {slot}"));
-        match before.map(|before| before.value == vote.value) {
-            None => (format!("◆ {value} is chosen{place}"), Tone::Chosen),
-            Some(true) => (format!("◆ {value} is chosen again{place}"), Tone::Chosen),
-            Some(false) => (format!("✗ {value} is also chosen{place}"), Tone::Violation),
+        let is_same = before.map(|before| before.value == vote.value);
+        let text = match (is_same, slot) {
+            (None, None) => t!("{value} is chosen"),
+            (None, Some(slot)) => t!("{value} is chosen in slot {slot}"),
+            (Some(true), None) => t!("{value} is chosen again"),
+            (Some(true), Some(slot)) => t!("{value} is chosen again in slot {slot}"),
+            (Some(false), None) => t!("{value} is also chosen"),
+            (Some(false), Some(slot)) => t!("{value} is also chosen in slot {slot}"),
+        };
+        match is_same {
+            Some(false) => (format!("✗ {text}"), Tone::Violation),
+            _ => (format!("◆ {text}"), Tone::Chosen),
         }
     }
 
     /// Describes a choice that is trimmed off.
     pub fn earlier_choice(&self, vote: Vote, voters: &ProcessSet) -> String {
-        let names = Vec::from_iter(voters.iter().map(|id| self.name(id)));
+        let voters = comma_list(voters.iter().map(|id| self.name(id)));
         let value = self.names.value_text(vote.value);
-        format!("◆ {value} was chosen by {}", names.join(", "))
+        format!("◆ {}", t!("{value} was chosen by {voters}"))
     }
 
     /// Describes a crash, and what it erases.
     pub fn crash(&self, id: ProcessId, stored: &Stored) -> String {
         let name = self.name(id);
         match (stored.lost_promise(), stored.lost_vote()) {
-            (None, None) => format!("{name} crashes"),
-            (Some(_), None) => format!("{name} crashes and loses its promise"),
-            (_, Some(_)) => format!("{name} crashes and loses its vote"),
+            (None, None) => t!("{name} crashes"),
+            (Some(_), None) => t!("{name} crashes and loses its promise"),
+            (_, Some(_)) => t!("{name} crashes and loses its vote"),
         }
     }
 
@@ -202,9 +225,9 @@ impl<'a, P: Described> Source<'a, P> {
             names.join(if is_short() { "," } else { ", " })
         };
         match fact {
-            Fact::Partitioned { groups } if groups.len() > 1 => Some(format!(
-                "Partition: {}",
-                Vec::from_iter(groups.iter().map(side)).join(" | ")
+            Fact::Partitioned { groups } if groups.len() > 1 => Some(t!(
+                "Partition: {sides}",
+                sides = Vec::from_iter(groups.iter().map(side)).join(" | ")
             )),
             Fact::Partitioned { .. }
             | Fact::Cut { .. }

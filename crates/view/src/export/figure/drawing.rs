@@ -3,13 +3,15 @@
 
 use std::fmt::Write as _;
 
-use crate::base::hundredths;
+use crate::base::i18n::{sentences, translate};
+use crate::base::{hundredths, t};
 use crate::export::chart::{Chart, Notes, Request};
 use crate::export::film::{
     DARK, DEFAULT_OPENING, FOREVER, Piece, Recording, STYLE, Script, Size, frame,
 };
 use crate::export::format::ExportError;
-use crate::export::markup::markup;
+use crate::export::language::lang_attribute;
+use crate::export::markup::{escape, markup};
 use crate::export::names::{one_line, put};
 use crate::export::style::{BASE, BASE_DARK};
 use crate::history::{Caption, Run};
@@ -116,7 +118,12 @@ impl Drawing {
         let stays = run.narration().is_some_and(|it| it.notes_only) && !title.trim().is_empty();
         let opening = [
             String::new(),
-            if stays { title } else { DEFAULT_OPENING }.into(),
+            if stays {
+                title
+            } else {
+                translate(DEFAULT_OPENING)
+            }
+            .into(),
         ];
         let recordings = LAYOUTS.map(|size| script.record(size, opening.clone(), 0));
         let (captions, wide) = (captions(script, title), &recordings[0]);
@@ -194,9 +201,8 @@ fn outcome<P: Described>(run: &Run<P>) -> String {
     let status = P::status(&moment).map_or(String::new(), |(status, _)| one_line(&status));
     // A screen reader would spell out the sign before a status.
     let status = status.trim_start_matches(|sign: char| !sign.is_alphanumeric() && sign != '“');
-    format!("The cluster at the end of the run. {status}")
-        .trim_end()
-        .to_owned()
+    let subject = t!("The cluster at the end of the run.");
+    sentences([subject.into(), status.trim_end().into()])
 }
 
 /// Returns the number of lines to reserve below a stage of this width: enough for an average caption. A longer one
@@ -215,9 +221,10 @@ fn reserved_lines(captions: &[&Caption], room: f64) -> f64 {
 /// Returns the last frame as an SVG file, which follows the color scheme of the page that shows it.
 fn last_frame(recording: &Recording) -> String {
     let (width, height) = (hundredths(recording.size.0), hundredths(recording.size.1));
+    let lang = lang_attribute();
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">\
-         <style>{BASE}{STYLE}@media (prefers-color-scheme:dark){{{BASE_DARK}{DARK}}}</style>\
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\"\
+         {lang}><style>{BASE}{STYLE}@media (prefers-color-scheme:dark){{{BASE_DARK}{DARK}}}</style>\
          <rect class=\"paper\" width=\"{width}\" height=\"{height}\" rx=\"12\"/>{}</svg>",
         frame(recording, recording.duration)
     )
@@ -233,7 +240,7 @@ fn legend<P: Described>(run: &Run<P>) -> String {
                 "<span><svg aria-hidden=\"true\">",
                 &symbol,
                 "</svg>",
-                means,
+                &escape(translate(means)),
                 "</span>",
             ],
         );

@@ -23,6 +23,14 @@ const MARKUP = `<div class='box'><section>
   </div></section>
   <div class='live'><p class='hint'>Select a process to crash it.<button class='leave'>Back to the figure</button></p></div>
   <i class='probe'></i></div>`;
+/** The controls with a text, and those with only an accessible name. labels.rs lists all English texts. */
+const TEXTS = {
+  '.turn': 'Table',
+  '.try': 'Try it',
+  '.hint': 'Select a process to crash it.',
+  '.leave': 'Back to the figure',
+};
+const NAMES = { '.bar': 'Playback', '.back': 'Back', '.next': 'Next', input: 'Position' };
 /** The widest figure that has the layout for phones, as in figure.css. */
 const PHONE = 556;
 
@@ -48,11 +56,15 @@ function setStyles(root, texts) {
 }
 
 class PaxosFigure extends HTMLElement {
-  static observedAttributes = ['data-size', 'data-drawing', 'data-file', 'live'];
+  static observedAttributes = ['data-size', 'data-drawing', 'data-file', 'data-labels', 'live'];
 
   #root = this.attachShadow({ mode: 'open' });
   /** @type {(selector: string) => any} */
   #find = selector => this.#root.querySelector(selector);
+  /** @type {Record<string, string>} This figure's translations, by their English text. */
+  #labels = {};
+  /** @type {import('./player.js').Say} */
+  #say = (text, values = {}) => (this.#labels[text] ?? text).replace(/{(\w+)}/g, (_, name) => `${values[name]}`);
   #player;
   /** @type {import('./stage.js').Layout | undefined} */
   #layout;
@@ -67,7 +79,7 @@ class PaxosFigure extends HTMLElement {
   constructor() {
     super();
     this.#root.innerHTML = MARKUP;
-    this.#player = new Player(this.#find, caption => followListing(this.parentElement, caption));
+    this.#player = new Player(this.#find, this.#say, caption => followListing(this.parentElement, caption));
     // The probe inherits the page's color, so it sees every switch of that.
     this.#find('.probe').addEventListener('transitionend', this.#onThemeSwitch);
     this.#find('.try').onclick = () => this.#goLive();
@@ -112,6 +124,7 @@ class PaxosFigure extends HTMLElement {
   /** A framework may reuse the element for the figure of another page. */
   attributeChangedCallback(/** @type {string} */ name, /** @type {unknown} */ before, /** @type {unknown} */ after) {
     if (before === after) return;
+    if (name === 'data-labels') this.#relabel();
     const { style } = this.#find('section');
     const sizes = this.dataset.size?.split(' ') ?? [];
     ['w', 'h', 'lines', 'phone-w', 'phone-h', 'phone-lines'].forEach((key, at) =>
@@ -124,6 +137,14 @@ class PaxosFigure extends HTMLElement {
     this.#unload();
     this.#player.reset();
     if (wasNear) this.#load();
+  }
+
+  #relabel() {
+    const [find, say] = [this.#find, this.#say];
+    this.#labels = JSON.parse(this.dataset.labels || '{}');
+    for (const [selector, text] of Object.entries(TEXTS)) find(selector).firstChild.textContent = say(text);
+    for (const [selector, name] of Object.entries(NAMES)) find(selector).setAttribute('aria-label', say(name));
+    this.#player.relabel();
   }
 
   /** The figure's files are beside its script, whose URL a site may have rewritten. */
@@ -144,7 +165,7 @@ class PaxosFigure extends HTMLElement {
     if (!drawing) return;
     this.#find('section').setAttribute(
       'aria-label',
-      this.querySelector('[slot=title]')?.textContent || 'A run of Paxos',
+      this.querySelector('[slot=title]')?.textContent || this.#say('A run of Paxos'),
     );
     this.#find('.legend').innerHTML = drawing.legend;
     this.#find('.turn').hidden = !drawing.layouts[0].table;
@@ -200,6 +221,7 @@ class PaxosFigure extends HTMLElement {
     /** @type {any} */
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
+    if (this.lang) live.lang = this.lang;
     // The player scales down to the figure's height. On a slide, that has to include the row below it.
     live.style.setProperty('max-height', `${this.#find('section').offsetHeight - (roomFor(this) ? 50 : 0)}px`);
     const { scenario = '' } = drawing;
@@ -207,7 +229,7 @@ class PaxosFigure extends HTMLElement {
     else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));
     this.#player.pause();
     const time = this.#player.runTime;
-    button.textContent = 'Loading…';
+    button.textContent = this.#say('Loading…');
     place.prepend(live);
     try {
       if (!scenario) throw new Error('The figure was exported without a playground.');
@@ -218,9 +240,10 @@ class PaxosFigure extends HTMLElement {
       this.#find('.leave').focus({ preventScroll: true });
     } catch (error) {
       live.remove();
-      this.#find('.narration').textContent = `The live player did not load. ${/** @type {Error} */ (error).message}`;
+      const { message: reason } = /** @type {Error} */ (error);
+      this.#find('.narration').textContent = this.#say('The live player did not load. {reason}', { reason });
     }
-    button.textContent = 'Try it';
+    button.textContent = this.#say('Try it');
   }
 
   #endLive() {

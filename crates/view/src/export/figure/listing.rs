@@ -2,14 +2,17 @@
 
 use std::ops::Range;
 
+use crate::base::t;
+
 use super::escaping::text;
 
 /// Returns the listing as one line of HTML. Each of the `edits` has the indices of some new lines, and the lines that
 /// they replace.
 pub fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
     format!(
-        "<details open class=\"paxos-code\" style=\"max-width:900px;margin:0 auto 1em\"><summary>The code</summary>\
+        "<details open class=\"paxos-code\" style=\"max-width:900px;margin:0 auto 1em\"><summary>{}</summary>\
          <pre translate=\"no\" tabindex=\"0\" style=\"max-height:28em;overflow:auto;white-space:pre-wrap;overflow-wrap:anywhere;font-size:13px\"><code>{}</code></pre></details>",
+        text(t!("The code")),
         rows(source, edits)
     )
 }

@@ -12,18 +12,22 @@
 
 pub(super) mod drawing;
 mod escaping;
+pub(super) mod labels;
 mod listing;
 mod steps;
 
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::base::i18n::language;
+use crate::base::t;
 use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, View, built_in};
 use crate::view::description::Described;
 
 use super::film::Script;
 use super::format::{ExportError, ExportFile};
+use super::language::{lang_attribute, shown_title};
 use super::names::stem_of;
 use drawing::Drawing;
 use escaping::{attribute, data_url, text};
@@ -56,6 +60,8 @@ pub struct Figure {
     /// The HTML of the link to the playground, or nothing.
     anchor: String,
     note: Option<String>,
+    /// The attributes with its language and the labels of its controls. English has none.
+    language: String,
 }
 
 impl Figure {
@@ -75,7 +81,7 @@ impl Figure {
             .filter(|view| view.is_diagram());
         let script = Script::of(view.map_or("html", View::name), played, usize::MAX)?;
         let (anchor, note) = match playground.map(|playground| link(played, playground)) {
-            Some(Ok(url)) => (anchor(&url, "Open", "Open the live run"), None),
+            Some(Ok(url)) => (anchor(&url, t!("Open ↗"), t!("Open the live run")), None),
             Some(Err(why)) => (String::new(), Some(why.to_owned())),
             None => Default::default(),
         };
@@ -84,9 +90,10 @@ impl Figure {
             false => played.authoring().to_json(played.scenario()),
         });
         Ok(Self {
-            title: played.title().to_owned(),
-            drawing: Drawing::of(&script, played.title(), scenario.as_deref())?,
+            title: shown_title(played).to_owned(),
+            drawing: Drawing::of(&script, shown_title(played), scenario.as_deref())?,
             anchor,
+            language: language_attributes(),
             note: [script.warning(), note]
                 .into_iter()
                 .flatten()
@@ -125,7 +132,8 @@ impl Figure {
     /// Returns the element as one line of HTML. `live` is the URL of a playground, whose player a reader can swap in.
     pub fn element(&self, assets: Assets, live: Option<&str>) -> String {
         const RUN: &str = "customElements.get('paxos-figure')||document.head.append(Object.assign(document.createElement('script'),";
-        let (mut script, mut element, mut image) = (String::new(), String::new(), String::new());
+        let (mut script, mut element, mut image) =
+            (String::new(), self.language.clone(), String::new());
         attribute(&mut element, "data-size", &self.drawing.size);
         if self.drawing.is_diagram {
             attribute(&mut element, "data-diagram", "");
@@ -184,8 +192,9 @@ impl Figure {
     fn file(&self, after: &str) -> String {
         // DOCTYPE is in uppercase because the site generator Hugo recognizes no other form.
         format!(
-            "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
+            "<!DOCTYPE html><html lang=\"{}\"><meta charset=\"utf-8\">\
              <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{}</title>\n{}{after}\n",
+            text(language()),
             text(&self.title),
             self.element(Assets::Inline, None)
         )
@@ -221,18 +230,33 @@ pub fn figure_of_program<P: Described + 'static>(
     let figure = Figure {
         title: run.title().to_owned(),
         drawing: Drawing::of(&Script::of_program("html", run)?, run.title(), None)?,
-        anchor: url.map_or(String::new(), |url| anchor(url, "Edit", "Edit the code")),
+        anchor: url.map_or(String::new(), |url| {
+            let name = t!("opens English" @ "Edit the code");
+            anchor(url, t!("Edit ↗"), name)
+        }),
         note: None,
+        language: language_attributes(),
     };
     Ok(figure.file(&listing(source, edits)))
 }
 
+/// Returns [`Figure::language`] for the current catalog.
+fn language_attributes() -> String {
+    let mut attributes = lang_attribute();
+    if let Some(labels) = labels::translations() {
+        attribute(&mut attributes, "data-labels", &labels);
+    }
+    attributes
+}
+
 /// Returns the link to the playground, with a short visible `verb` and its whole `name`.
 fn anchor(url: &str, verb: &str, name: &str) -> String {
-    let mut href = String::new();
+    let (mut href, mut label) = (String::new(), String::new());
     attribute(&mut href, "href", url);
+    attribute(&mut label, "aria-label", name);
+    let verb = text(verb);
     format!(
-        "<div slot=\"link\"><a{href} target=\"_blank\" rel=\"noopener\" aria-label=\"{name}\">{verb} ↗</a></div>"
+        "<div slot=\"link\"><a{href} target=\"_blank\" rel=\"noopener\"{label}>{verb}</a></div>"
     )
 }
 

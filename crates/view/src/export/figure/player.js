@@ -3,6 +3,7 @@
 
 /** @typedef {{ from: number, html: string, table?: boolean }} Line A caption, which appears at `from`. */
 /** @typedef {Line & { rest: number, until: number }} Stop The picture stands still from `rest` to `until`. */
+/** @typedef {(english: string, values?: Record<string, unknown>) => string} Say Translates a label. */
 /**
  * @typedef {object} Drawing
  * @property {number} duration
@@ -40,14 +41,17 @@ export class Player {
   /** @type {Line[]} */
   #lines = [];
   #find;
+  #say;
   #onCaption;
 
   /**
    * @param {(selector: string) => any} find looks in the figure's shadow root
+   * @param {Say} say
    * @param {(text: string) => void} onCaption
    */
-  constructor(find, onCaption) {
+  constructor(find, say, onCaption) {
     this.#find = find;
+    this.#say = say;
     this.#onCaption = onCaption;
     const [section, caption] = [find('section'), find('.narration')];
     find('.next').onclick = () => this.#forward();
@@ -92,6 +96,13 @@ export class Player {
       return tick;
     });
     this.#find('.ticks').replaceChildren(...ticks);
+  }
+
+  /** Follows a change of language. */
+  relabel() {
+    const play = this.#find('.play');
+    play.textContent = this.#say(play.dataset.does ?? 'Play');
+    delete this.#find('.count').dataset.text;
   }
 
   /** Returns to the start, for another run. */
@@ -184,7 +195,7 @@ export class Player {
     this.#updated = -Infinity;
     const play = this.#find('.play');
     const does = to > at ? 'Pause' : this.#duration > at || this.drawing.diagram ? 'Play' : 'Replay';
-    if (play.dataset.does !== does) play.textContent = play.dataset.does = does;
+    if (play.dataset.does !== does) [play.textContent, play.dataset.does] = [this.#say(does), does];
     const tick = () => {
       this.#show();
       if (!plays) return;
@@ -225,6 +236,7 @@ export class Player {
     // A translator may change the text, but not this copy.
     if (count.dataset.text === label) return;
     count.textContent = count.dataset.text = label;
-    find('input').setAttribute('aria-valuetext', index < 0 ? 'Start' : `Note ${index + 1} of ${stops.length}`);
+    const position = index < 0 ? 'Start' : 'Note {number} of {count}';
+    find('input').setAttribute('aria-valuetext', this.#say(position, { number: index + 1, count: stops.length }));
   }
 }

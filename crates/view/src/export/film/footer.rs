@@ -2,6 +2,8 @@
 //!
 //! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
+use crate::base::i18n::translate;
+use crate::base::t;
 use crate::simulation::Setup;
 use crate::view::area::Area;
 use crate::view::element::Element;
@@ -70,7 +72,7 @@ pub fn symbols(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
         (
             symbol.draw().placed(Point { x: -10.0, y: -7.0 }, 1.0),
-            means,
+            translate(means),
         )
     };
     let messages = symbols.iter().filter(|(symbol, _)| {
@@ -85,18 +87,19 @@ pub fn symbols(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
 /// Returns a sentence that lists the broken rules, if there are any.
 pub fn broken_rules(setup: &Setup) -> Option<String> {
     // `false` selects the broken rules, as opposed to the safe variants.
-    let (heading, labels) = changed_rules(setup, false)?;
-    Some(format!("{heading}: {labels}."))
+    let (label, text) = changed_rules(setup, false)?;
+    Some(t!("{label}: {text}."))
 }
 
 /// Returns a sentence about the quorums, unless they are majorities.
 pub fn unusual_quorums(setup: &Setup) -> Option<String> {
     let sizes = [setup.phase1, setup.phase2];
     if !setup.uneven.is_none() {
-        return Some("Quorums are not plain majorities.".into());
+        return Some(t!("Quorums are not plain majorities.").into());
     }
-    let [first, second] = sizes.map(|size| size.map_or("a majority".into(), |it| it.to_string()));
-    (sizes != [None; 2]).then(|| format!("A quorum is {first} in phase 1 and {second} in phase 2."))
+    let [first, second] =
+        sizes.map(|size| size.map_or(t!("a majority").into(), |it| it.to_string()));
+    (sizes != [None; 2]).then(|| t!("A quorum is {first} in phase 1 and {second} in phase 2."))
 }
 
 /// Draws a red line of text, centered on `at` and at most `room` pixels wide.

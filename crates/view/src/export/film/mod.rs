@@ -25,13 +25,15 @@ use std::fmt::Write as _;
 
 pub use script::is_animation_decided;
 
-use crate::base::hundredths;
+use crate::base::i18n::translate;
+use crate::base::{hundredths, mark};
 use crate::history::{Caption, Run};
 use crate::scenario::{Played, reading};
 use crate::simulation::visible;
 use crate::view::description::Described;
 
 use super::format::ExportError;
+use super::language::{lang_attribute, sentence_gap, shown_title};
 use super::markup::escape;
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
@@ -39,7 +41,6 @@ use keyframes::animate;
 use piece::Timeline;
 use stage::Part;
 
-pub(super) use caption::lines as wrapped;
 pub(super) use footer::{broken_rules, unusual_quorums};
 pub(super) use piece::{FOREVER, Piece};
 pub(super) use recorder::{Cue, Recording};
@@ -57,8 +58,8 @@ const SIZE: Size = Size::film(WIDTH as f64, 376.0);
 /// Keeps ballots as large as the text around them, which may have the smallest legible size already.
 const LARGE_BALLOTS: &str = ".ballot{font-size:1em}\n";
 /// The first caption of a run that has no title, unless the run's own captions start right away.
-pub(super) const DEFAULT_OPENING: &str = "The run begins.";
-const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
+pub(super) const DEFAULT_OPENING: &str = mark!("The run begins.");
+const DESCRIPTION: &str = mark!("An animation of the run's processes and their messages.");
 
 /// The interval at which the progress bar grows in still frames.
 const PROGRESS_INTERVAL: u32 = 240;
@@ -79,21 +80,18 @@ impl Film {
     /// Fails if there are too many events.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
         let script = Script::of(format, played, events)?;
-        let mut description = String::from(DESCRIPTION);
+        let mut description = String::from(translate(DESCRIPTION));
         if played.narration().is_some() {
             for stop in &script.stops.story.beats {
-                let _ = write!(
-                    description,
-                    " {}",
-                    visible(&script.stops.captions[stop.note][1])
-                );
+                let says = visible(&script.stops.captions[stop.note][1]);
+                description.extend([sentence_gap(), says]);
             }
         } else {
             for (_, says) in key_sentences(played, events) {
-                let _ = write!(description, " {says}");
+                description.extend([sentence_gap(), says]);
             }
         }
-        Ok(Self::of_script(&script, played.title(), description))
+        Ok(Self::of_script(&script, shown_title(played), description))
     }
 
     /// Animates all recorded events on the current branch of a run. The run may use a custom
@@ -103,19 +101,27 @@ impl Film {
     /// Fails if the run has too many events.
     pub fn of_run<P: Described>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_run("svg-animated", run)?;
-        Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
+        Ok(Self::of_script(
+            &script,
+            run.title(),
+            translate(DESCRIPTION).into(),
+        ))
     }
 
     /// Like [`Film::of_run`], but for the run of a user's JavaScript program, which may have captions by an author.
     #[doc(hidden)]
     pub fn of_program<P: Described + 'static>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_program("svg-animated", run)?;
-        Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
+        Ok(Self::of_script(
+            &script,
+            run.title(),
+            translate(DESCRIPTION).into(),
+        ))
     }
 
     fn of_script<P: Described>(script: &Script<P>, title: &str, description: String) -> Self {
         let opening = match title.trim() {
-            "" => [String::new(), DEFAULT_OPENING.into()],
+            "" => [String::new(), translate(DEFAULT_OPENING).into()],
             _ => [title.to_owned(), String::new()],
         };
         let lead = reading(&opening).as_millis() as u32;
@@ -183,9 +189,10 @@ impl Film {
             progress * f64::from(WIDTH),
         ];
         let [stage, height, progress] = lengths.map(hundredths);
+        let lang = lang_attribute();
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{height}\" \
-             viewBox=\"0 0 {WIDTH} {height}\" role=\"img\" aria-labelledby=\"t d\">\n\
+             viewBox=\"0 0 {WIDTH} {height}\" role=\"img\" aria-labelledby=\"t d\"{lang}>\n\
              <title id=\"t\">{title}</title>\n<desc id=\"d\">{description}</desc>\n\
              <style>\n{BASE}{style}{LARGE_BALLOTS}</style>\n\
              <rect class=\"paper\" width=\"{WIDTH}\" height=\"{height}\"/>\n{body}\

@@ -6,8 +6,9 @@
 
 use std::sync::Arc;
 
-use crate::base::shorten;
+use crate::base::{shorten, t};
 use crate::export::format::ExportError;
+use crate::export::language::{ends_sentence, sentence_gap};
 use crate::export::names::put;
 use crate::history::{Caption, Position, Run, Stops, is_fault};
 use crate::protocol::Any;
@@ -213,8 +214,8 @@ impl<P: Described> Script<P> {
             // The first caption of a text script has its title as a heading.
             let whole = match heading.is_empty() || heading == self.run.title() {
                 true => text.clone(),
-                false if heading.ends_with(['.', '?', '!']) => format!("{heading} {text}"),
-                false => format!("{heading}: {text}"),
+                false if ends_sentence(heading) => format!("{heading}{}{text}", sentence_gap()),
+                false => t!("{label}: {text}", label = heading),
             };
             let has_note = is_note(stop.note, text) && !whole.is_empty();
             has_note.then(|| (self.events_at(stop), whole))

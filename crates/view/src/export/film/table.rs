@@ -3,7 +3,8 @@
 //!
 //! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
-use crate::base::{Phrase, phrase, shorten_name};
+use crate::base::i18n::translate;
+use crate::base::{Phrase, phrase, shorten_name, t};
 use crate::simulation::{Event, Setup};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment};
@@ -172,7 +173,7 @@ impl Grid {
                 x: at.x,
                 y: top - HEADER_HEIGHT / 2.0,
             };
-            parts.push(line(&["note"], at, FONT_SIZE, "No ballot has started."));
+            parts.push(line(&["note"], at, FONT_SIZE, t!("No ballot has started.")));
         }
         let name = |row: usize| Point {
             x: at.x - w + self.names / 2.0,
@@ -210,8 +211,11 @@ impl Grid {
         let text = shortened(&setup.spec(row.id).name, self.names.max(NAME_WIDTHS.1));
         let is_bold = bold_width(&text, FONT_SIZE) <= self.names - 4.0;
         let (class, role) = match row.is_up {
-            true => (class_if(is_bold, "who"), row.is_leader.then_some("leader")),
-            false => ("old", Some("down")),
+            true => (
+                class_if(is_bold, "who"),
+                row.is_leader.then_some(t!("leader")),
+            ),
+            false => ("old", Some(t!("down"))),
         };
         let shifted = |by: f64| Point { y: at.y + by, ..at };
         match role.filter(|_| height >= ROW_HEIGHTS.1 - 1.0 && self.names > ROLE_WIDTH) {
@@ -286,7 +290,7 @@ fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
             mark,
             ..Cell::default()
         };
-        (cell(hues, &sample, area), means)
+        (cell(hues, &sample, area), translate(means))
     };
     let mut lines = vec![footer::legend(
         table.legend.iter().map(swatch).collect(),

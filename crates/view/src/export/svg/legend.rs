@@ -1,28 +1,30 @@
 //! The legend of the exported space-time diagram: a sample and an explanation of each kind of line and mark that it
 //! contains.
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, mark, t};
 use crate::simulation::{Setup, shorten, visible};
 use crate::view::description::Described;
 use crate::view::diagram::{Diagram, Fate, Sign, Stroke};
 use crate::view::element::Element;
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
+use crate::view::letters::characters_in;
 
 use super::axis::Axis;
 
 /// The CSS class and the explanation of each kind of line: phase 1, phase 2 and `Nack`.
 const KINDS: [(&str, &str); 3] = [
-    ("one", "thin: Prepare and Promise"),
-    ("two", "thick: Accept and Accepted"),
-    ("nack", "gray: Nack"),
+    ("one", mark!("thin: Prepare and Promise")),
+    ("two", mark!("thick: Accept and Accepted")),
+    ("nack", mark!("gray: Nack")),
 ];
 const SIGNS: [(Sign, &str); 5] = [
-    (Sign::Chosen, "a value is chosen"),
-    (Sign::Learned, "a value is learned"),
-    (Sign::Crash, "a crash"),
-    (Sign::Restart, "a restart"),
-    (Sign::Violated, "an invariant is violated"),
+    (Sign::Chosen, mark!("a value is chosen")),
+    (Sign::Learned, mark!("a value is learned")),
+    (Sign::Crash, mark!("a crash")),
+    (Sign::Restart, mark!("a restart")),
+    (Sign::Violated, mark!("an invariant is violated")),
 ];
 
 fn strokes_group(sample: Element) -> Element {
@@ -38,16 +40,16 @@ fn unusual_lines<M>(strokes: &[Stroke<M>]) -> Vec<(Element, &'static str)> {
         let cross = Element::path(&["crosses"], "M41-3l6 6m0-6l-6 6");
         entries.push((
             Element::default().with_all([line, cross]),
-            "a message is lost",
+            t!("a message is lost"),
         ));
     }
     if has(Fate::Held) {
         let line = Element::path(&[CLASSES[0], "two", "held"], "M0 0H48");
-        entries.push((strokes_group(line), "dotted: sent, but not delivered"));
+        entries.push((strokes_group(line), t!("dotted: sent, but not delivered")));
     }
     if strokes.iter().any(|it| it.from == it.to) {
         let circle = Element::circle(&[CLASSES[0]], Point { x: 24.0, y: 0.0 }, 5.0);
-        entries.push((strokes_group(circle), "a process sends to itself"));
+        entries.push((strokes_group(circle), t!("a process sends to itself")));
     }
     entries
 }
@@ -66,10 +68,10 @@ pub fn legend<P: Described>(
     let line = |classes: &[&str]| strokes_group(Element::path(classes, "M0 0H48"));
     let has_ballots = strokes().any(|it| P::subject(&it.message).0.is_some());
     let has_values = strokes().any(|it| P::subject(&it.message).1.is_some());
-    let what = match (has_ballots, has_values) {
-        (true, _) => "ballots of",
-        (false, true) => "proposals of",
-        (false, false) => "messages from",
+    let owner = |name: String| match (has_ballots, has_values) {
+        (true, _) => t!("ballots of {name}"),
+        (false, true) => t!("proposals of {name}"),
+        (false, false) => t!("messages from {name}"),
     };
     for (hue, class) in CLASSES.into_iter().enumerate() {
         // Colors belong to proposers, or to any sender if messages have neither ballots nor values.
@@ -83,12 +85,15 @@ pub fn legend<P: Described>(
             .map(|id| visible(&setup.spec(id).name));
         let names = Vec::from_iter(names).join(", ");
         if !names.is_empty() {
-            add(line(&[class]), &format!("{what} {}", shorten(&names, 24)));
+            add(
+                line(&[class]),
+                &owner(shorten(&names, characters_in(24, &names))),
+            );
         }
     }
     for (kind, says) in KINDS.into_iter().filter(|_| has_ballots) {
         if strokes().any(|it| P::line_class(&it.message) == kind) {
-            add(line(&[CLASSES[0], kind]), says);
+            add(line(&[CLASSES[0], kind]), translate(says));
         }
     }
     for (sample, says) in unusual_lines(diagram.strokes()) {
@@ -97,24 +102,28 @@ pub fn legend<P: Described>(
     for (sign, says) in SIGNS {
         if diagram.marks().iter().any(|mark| mark.sign == sign) {
             let ((class, data), at) = (sign.drawn(), Point { x: 24.0, y: 0.0 });
-            add(Element::path(&["mark", class], data).placed(at, 1.0), says);
+            add(
+                Element::path(&["mark", class], data).placed(at, 1.0),
+                translate(says),
+            );
         }
     }
     if !axis.cuts.is_empty() {
         add(
             Element::path(&["cut"], "M8-9h32v18H8z"),
-            "idle time is skipped",
+            t!("idle time is skipped"),
         );
     }
     if !axis.instants().is_empty() {
-        let says = "one instant: causes come first";
+        let says = t!("one instant: causes come first");
         add(Element::path(&["axis"], "M4-3v6h40v-6"), says);
     }
-    let says = match unlabeled {
-        0 => return legend,
-        1 => "line has no room for a label",
-        _ => "lines have no room for a label",
-    };
-    add(Element::default(), &format!("{unlabeled} {says}"));
+    if unlabeled > 0 {
+        let says = t!(
+            "{count} line has no room for a label" | "{count} lines have no room for a label",
+            count = unlabeled
+        );
+        add(Element::default(), &says);
+    }
     legend
 }

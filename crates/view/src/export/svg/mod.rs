@@ -11,9 +11,8 @@ mod moments;
 mod style;
 mod wrap;
 
-use std::fmt::Write as _;
-
-use crate::base::shorten_name;
+use crate::base::i18n::translate;
+use crate::base::{shorten_name, t};
 use crate::history::Run;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Millis, Names, Setup, visible};
@@ -23,10 +22,11 @@ use crate::view::diagram::{Diagram, Fate, Mark, Stroke, lane};
 use crate::view::element::{Element, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
-use crate::view::letters::{fitting, width};
+use crate::view::letters::{columns, fitting, width};
 use crate::view::time_scale::TimeScale;
 
 use super::film::{TABLE, TABLE_DARK, broken_rules, final_table};
+use super::language::{lang_attribute, sentence_gap, shown_title};
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
@@ -63,13 +63,13 @@ const UNITS_PER_PIXEL: f64 = 100.0;
 pub fn write(played: &Played) -> String {
     let mut summary = String::new();
     for (at, says) in key_sentences(played, usize::MAX) {
-        let _ = write!(summary, " {}", dated(played.cluster(), at, &says));
+        summary.extend([sentence_gap(), dated(played.cluster(), at, &says)]);
     }
     draw(
         played.names(),
         played.cluster(),
         played.events(),
-        played.title(),
+        shown_title(played),
         &summary,
         played.authoring().shows_table(played.scenario()),
     )
@@ -85,7 +85,7 @@ pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
         names,
         run.cluster(),
         &run.recorded().to_vec(),
-        &scenario.title,
+        scenario.shown_title(),
         "",
         run.shows_table(),
     )
@@ -94,19 +94,19 @@ pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
 /// Puts the time before the description of an event, if the run is timed.
 fn dated<P: Described>(cluster: &Cluster<P>, at: Millis, says: &str) -> String {
     match cluster.is_timed() {
-        true => format!("{}: {says}", cluster.moment(at)),
+        true => t!("{label}: {text}", label = cluster.moment(at), text = says),
         false => says.to_owned(),
     }
 }
 
 /// Describes a message and its fate, without times.
 fn untimed_sentence<P: Described>(names: &Names<P>, stroke: &Stroke<P::Message>) -> String {
-    let fate = match stroke.fate {
-        Fate::Arrived => "delivered",
-        Fate::Lost => "lost",
-        Fate::Open | Fate::Held => "not delivered",
-    };
-    format!("{}, {fate}", strip::route(names, stroke))
+    let route = strip::route(names, stroke);
+    match stroke.fate {
+        Fate::Arrived => t!("{route}, delivered"),
+        Fate::Lost => t!("{route}, lost"),
+        Fate::Open | Fate::Held => t!("{route}, not delivered"),
+    }
 }
 
 fn lane_height(processes: usize) -> f64 {
@@ -195,13 +195,17 @@ fn draw<P: Described>(
         parts.extend(table);
         height += table_height;
     }
-    let messages = strokes.len();
-    let description = format!(
-        "A space-time diagram with one lane per process and {messages} messages.{}",
-        escape(summary)
-    );
+    let description = escape(&(introduction(strokes.len()) + summary));
     let size = (sheet.width, height);
     document(&parts, size, title, &description, count, has_table)
+}
+
+/// Returns the first sentence of the text alternative of a diagram with `count` messages.
+fn introduction(count: usize) -> String {
+    t!(
+        "A space-time diagram with one lane per process and {count} message."
+            | "A space-time diagram with one lane per process and {count} messages."
+    )
 }
 
 /// Draws the lanes of a strip, and to their left the name of each process, with its role if it has only one.
@@ -213,7 +217,7 @@ fn named_lanes(setup: &Setup, scale: &TimeScale) -> Vec<Element> {
         let y = scale.y(lane(id)) + 19.0;
         Element::default()
             .with(strip::lane_name(setup, scale, id, MAX_NAME_LENGTH))
-            .with_all(role.map(|role| text("roles", scale.left - 10.0, y, role.into())))
+            .with_all(role.map(|role| text("roles", scale.left - 10.0, y, translate(role).into())))
     }));
     parts
 }
@@ -251,7 +255,7 @@ fn document(
     let body: String = parts.iter().map(|it| markup(it) + "\n").collect();
     let heading = escape(&visible(&fitting(title, 15.0, width - 40.0)));
     let title = escape(&visible(title));
-    let (w, h) = (px(width), px(height));
+    let (w, h, lang) = (px(width), px(height), lang_attribute());
     let (light, dark) = if has_table {
         (TABLE, TABLE_DARK)
     } else {
@@ -260,7 +264,7 @@ fn document(
     let class = class_if(processes > MANY_PROCESSES, " class=\"many\"");
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
-         viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
+         viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}{lang}>\n<title id=\"t\">{title}</title>\n\
          <desc id=\"d\">{description}</desc>\n\
          <style>\n{BASE}{light}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{dark}{DARK}}}\n</style>\n\
          <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{heading}</text>\n\
@@ -371,7 +375,11 @@ impl<'a> Sheet<'a> {
                 let [left, top, right, high] = [left, scale.top, right, self.height].map(px);
                 let area =
                     Element::path(&["cut"], &format!("M{left} {top}H{right}v{high}H{left}z"));
-                with_tooltip("", format!("nothing happens for {} ms", cut.time), area)
+                with_tooltip(
+                    "",
+                    t!("nothing happens for {time} ms", time = cut.time),
+                    area,
+                )
             }));
         }
         all
@@ -389,7 +397,7 @@ impl<'a> Sheet<'a> {
                 // Estimate half of the label's width, and skip the label if it would overlap an earlier one.
                 let (place, half) = (
                     scale.time(x) / UNITS_PER_PIXEL,
-                    3.6 * says.chars().count() as f64 + 4.0,
+                    3.6 * columns(&says) as f64 + 4.0,
                 );
                 let (from, to) = (place - half, place + half);
                 let next = taken.partition_point(|other| other.to < from);

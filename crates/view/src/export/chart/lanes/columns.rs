@@ -3,7 +3,7 @@
 mod promises;
 mod trimmed;
 
-use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
+use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, t};
 use crate::simulation::{Envelope, Fact, LossReason};
 use crate::view::description::Described;
 use crate::view::gist::{Adoption, Gist};
@@ -216,7 +216,7 @@ impl<'a, P: Described> Builder<'a, P> {
                 process, stored, ..
             } => self.power(events, *process, false, source.crash(*process, stored)),
             Fact::Restarted { process, .. } => {
-                let text = format!("{} restarts", source.name(*process));
+                let text = t!("{name} restarts", name = source.name(*process));
                 self.power(events, *process, true, text);
             }
             fact => {
@@ -249,16 +249,10 @@ impl<'a, P: Described> Builder<'a, P> {
                 self.attempts[attempt].adoption = Some((adoption, index + 1));
                 return None;
             }
-            Gist::Promises(ballot) => (ballot, source.with_ballot("promise", ballot), Look::Hollow),
+            Gist::Promises(ballot) => (ballot, source.promise(ballot), Look::Hollow),
             Gist::Votes(vote) => (vote.ballot, source.vote(vote), Look::Solid),
             Gist::Rejects(ballot, promised) => {
-                let higher = promised.filter(|&promised| promised > ballot);
-                let reason = higher.map(|it| format!(" < {}", source.names.ballot_text(it)));
-                (
-                    ballot,
-                    source.with_ballot("reject", ballot) + &reason.unwrap_or_default(),
-                    Look::Dashed,
-                )
+                (ballot, source.rejection(ballot, promised), Look::Dashed)
             }
             Gist::Says(text, _) => return self.said.replace(text).map(drop),
             Gist::IgnoresReply => return None,
@@ -307,7 +301,7 @@ impl<'a, P: Described> Builder<'a, P> {
         let column = self.requests.iter().rposition(|it| *it == Some(request));
         let column = column.filter(|_| !has_cause(why));
         let column = column.unwrap_or_else(|| self.column_for(events, lane, request));
-        let cell = Cell::new(lane, events, "× lost".into(), Look::Plate, RED);
+        let cell = Cell::new(lane, events, format!("× {}", t!("lost")), Look::Plate, RED);
         self.lanes.columns[column]
             .cell(lane)
             .is_none()
@@ -327,9 +321,12 @@ impl<'a, P: Described> Builder<'a, P> {
             self.requests.contains(&Some(request)) || self.answered.contains(&request);
         let name = source.name(proposer);
         let heading = opening.unwrap_or_else(|| match (value, is_continued) {
-            (Some(value), false) => format!("{name} sends {}", source.names.value_text(value)),
-            (Some(_), true) => format!("{name}’s Accept, later"),
-            (None, _) => format!("{name}’s Prepare, later"),
+            (Some(value), false) => t!(
+                "{name} sends {value}",
+                value = source.names.value_text(value)
+            ),
+            (Some(_), true) => t!("{name}’s Accept, later"),
+            (None, _) => t!("{name}’s Prepare, later"),
         });
         let column = self.open(
             events,
@@ -404,7 +401,11 @@ impl<'a, P: Described> Builder<'a, P> {
         let color = if is_up { SOFT } else { RED };
         let column = self.open(events, Some((heading, color)), None);
         if let Some(lane) = self.lane(id) {
-            let text = if is_up { "up" } else { "down" };
+            let text = if is_up {
+                t!("a process" @ "up")
+            } else {
+                t!("down")
+            };
             let cell = Cell::new(lane, events, text.into(), Look::Plate, color);
             self.add_cell(
                 column,

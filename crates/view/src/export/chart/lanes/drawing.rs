@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::export::wrap::unbreakable_pieces;
 use crate::view::element::{Element, class_if};
 use crate::view::geometry::{Point, px};
 use crate::view::table::Tone;
@@ -118,6 +119,7 @@ impl Lanes {
             let word = |word| Block::new(word, look, color, room).width;
             let least = text
                 .split(' ')
+                .flat_map(unbreakable_pieces)
                 .map(word)
                 .fold(widest.max(heading), f64::max);
             Block::new(text, look, color, least.min(room))

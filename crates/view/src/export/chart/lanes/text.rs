@@ -2,6 +2,8 @@
 
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::base::t;
+
 use super::{Column, Lanes};
 
 /// The width at which the lanes continue in a further band, in columns of text.
@@ -55,8 +57,13 @@ impl Lanes {
         for column in &self.columns {
             sentences.extend(column.heading.iter().map(|it| it.0.clone()));
             let cells = column.cells.iter().filter(|cell| cell.is_up.is_none());
-            sentences
-                .extend(cells.map(|cell| format!("{}: {}", self.lanes[cell.lane].0, cell.text)));
+            sentences.extend(cells.map(|cell| {
+                t!(
+                    "{label}: {text}",
+                    label = self.lanes[cell.lane].0,
+                    text = cell.text
+                )
+            }));
             sentences.extend(column.choice.iter().map(|it| it.0.clone()));
         }
         sentences

@@ -1,5 +1,6 @@
 //! Draws a sequence diagram. Each label has a band of its own, so labels cannot overlap however narrow the diagram is.
 
+use crate::base::t;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::geometry::Point;
 use crate::view::table::Tone;
@@ -117,19 +118,19 @@ impl Sequence {
             (
                 self.shows_choice(),
                 quorum_member(0.0, 0.0, Tone::Chosen),
-                "in the choosing quorum",
+                t!("in the choosing quorum"),
             ),
             (
                 self.has_leg(&is_own),
                 own(Fate::Arrived, ORIGIN),
-                "to itself",
+                t!("to itself"),
             ),
-            (has(Fate::Lost), cross(ORIGIN), "lost"),
-            (has(Fate::Waiting), waiting(ORIGIN), "still delayed"),
+            (has(Fate::Lost), cross(ORIGIN), t!("lost")),
+            (has(Fate::Waiting), waiting(ORIGIN), t!("still delayed")),
             (
                 self.has_leg(&|leg| leg.late_since.is_some()),
                 delay,
-                "sent here, then delayed",
+                t!("sent here, then delayed"),
             ),
         ];
         let symbols = entries.into_iter().filter(|it| it.0);
@@ -319,12 +320,13 @@ impl Painter<'_> {
         let label = [if message.is_rejection { "✗ " } else { "" }, &message.label].concat();
         let mut blocks = vec![Block::new(&label, Look::Plate, message.ink(), room)];
         // The label stands by the receiver, so a report names its sender.
-        let sender = match legs.iter().all(|leg| leg.from == legs[0].from) {
-            true => &self.names[legs[0].from].name,
-            false => "each",
-        };
-        let report = |&(ref text, color): &(String, _)| {
-            Block::new(&format!("{sender} {text}"), Look::Solid, color, room)
+        let has_one_sender = legs.iter().all(|leg| leg.from == legs[0].from);
+        let report = |&(ref vote, color): &(String, _)| {
+            let text = match has_one_sender {
+                true => t!("{name} voted {vote}", name = self.names[legs[0].from].name),
+                false => t!("each voted {vote}"),
+            };
+            Block::new(&text, Look::Solid, color, room)
         };
         blocks.extend(message.reports.iter().map(report));
         let remarks = message.remarks(legs);

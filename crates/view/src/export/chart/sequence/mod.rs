@@ -7,7 +7,8 @@ mod rows;
 mod text;
 mod twins;
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
+use crate::export::language::comma_list;
 use crate::view::description::Described;
 use crate::view::table::Tone;
 
@@ -154,9 +155,13 @@ impl Sequence {
 
     /// Returns the sentences on what the diagram leaves out.
     fn omissions(&self) -> Vec<String> {
-        let waiting =
-            (self.waiting > 0).then(|| format!("{} more messages have not arrived.", self.waiting));
-        let trimmed = self.is_trimmed.then_some("Earlier events are not drawn.");
+        let count = self.waiting;
+        let waiting = (count > 0).then(|| {
+            t!("{count} more message has not arrived." | "{count} more messages have not arrived.")
+        });
+        let trimmed = self
+            .is_trimmed
+            .then_some(t!("Earlier events are not drawn."));
         Vec::from_iter(
             trimmed
                 .into_iter()
@@ -204,17 +209,17 @@ impl Message {
     fn remarks(&self, line: &[Leg]) -> Option<String> {
         let all = |fate| line.iter().all(|leg| leg.fate == fate);
         let words = [
-            (self.is_duplicate, "duplicate"),
+            (self.is_duplicate, t!("noun" @ "duplicate")),
             (
                 line.iter()
                     .any(|leg| leg.late_since.is_some() && leg.fate == Fate::Arrived),
-                "late",
+                t!("late"),
             ),
-            (self.is_ignored, "not counted"),
-            (all(Fate::Lost), "lost"),
-            (all(Fate::Waiting), "still delayed"),
+            (self.is_ignored, t!("not counted")),
+            (all(Fate::Lost), t!("lost")),
+            (all(Fate::Waiting), t!("still delayed")),
         ];
-        let words = Vec::from_iter(words.into_iter().filter(|it| it.0).map(|it| it.1));
-        (!words.is_empty()).then(|| format!("({})", words.join(", ")))
+        let words = comma_list(words.into_iter().filter(|it| it.0).map(|it| it.1));
+        (!words.is_empty()).then(|| format!("({words})"))
     }
 }

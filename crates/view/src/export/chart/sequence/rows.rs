@@ -5,7 +5,8 @@
 //! proposer does on a quorum; it would have done the same on all of them. In a run with a violation, acting too early
 //! can be the cause, so there a message never moves above anything that its receiver has done.
 
-use crate::base::ProcessId;
+use crate::base::i18n::translate;
+use crate::base::{ProcessId, t};
 use crate::protocol::{HasKind as _, Unfinished};
 use crate::simulation::{Envelope, Fact, MessageId};
 use crate::view::description::Described;
@@ -157,11 +158,14 @@ impl<'a, P: Described> Builder<'a, P> {
             } => {
                 let (text, tone) = source.choice(*slot, *vote, *before);
                 // The quorum has diamonds, so another in the label would look like a voter.
-                let text = text.trim_start_matches("◆ ").to_owned();
+                let choice = text.trim_start_matches("◆ ");
                 let text = match voted_by.len() {
-                    _ if slot.is_some() => text,
-                    ..=3 => format!("{text}: {} voted", source.names.list(voted_by)),
-                    count => format!("{text}: a quorum of {count} voted"),
+                    _ if slot.is_some() => choice.into(),
+                    count @ ..=3 => {
+                        let voters = source.names.list(voted_by);
+                        t!("{choice}: {voters} voted" | "{choice}: {voters} voted")
+                    }
+                    count => t!("{choice}: a quorum of {count} voted"),
                 };
                 let voters = Vec::from_iter(voted_by.iter().map(|id| self.sequence.place(id)));
                 self.push(
@@ -179,7 +183,7 @@ impl<'a, P: Described> Builder<'a, P> {
                 self.remark(index, *process, text, Tone::Plain, Own::Crash);
             }
             Fact::Restarted { process, .. } => {
-                let text = format!("{} restarts", source.name(*process));
+                let text = t!("{name} restarts", name = source.name(*process));
                 self.remark(index, *process, text, Tone::Plain, Own::Restart);
             }
             Fact::TimedOut {
@@ -187,7 +191,7 @@ impl<'a, P: Described> Builder<'a, P> {
                 left: Unfinished::Command(_),
                 ..
             } => {
-                let text = format!("{} times out", source.name(*process));
+                let text = t!("{name} times out", name = source.name(*process));
                 self.remark(index, *process, text, Tone::Plain, Own::Step);
             }
             _ => {
@@ -257,7 +261,7 @@ impl<'a, P: Described> Builder<'a, P> {
     fn describe(&mut self, index: usize, envelope: &Envelope<P::Message>) -> Option<Message> {
         let source = self.source;
         let Some(arrow) = P::arrow(&source.names, source.cluster, envelope) else {
-            self.sequence.background = Some(P::BACKGROUND);
+            self.sequence.background = Some(translate(P::BACKGROUND));
             return None;
         };
         let report =

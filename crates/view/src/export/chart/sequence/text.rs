@@ -2,6 +2,9 @@
 
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::base::t;
+use crate::export::language::comma_list;
+
 use super::{Body, Fate, Leg, Message, Own, Remark, Sequence};
 
 /// The least distance between two lifelines, in columns.
@@ -43,13 +46,16 @@ impl Sequence {
                 *last += &self.numbers(index + 1);
             }
         }
-        let key = [(Fate::Lost, "x lost"), (Fate::Waiting, "? still delayed")];
+        let key = [
+            (Fate::Lost, format!("x {}", t!("lost"))),
+            (Fate::Waiting, format!("? {}", t!("still delayed"))),
+        ];
         let key = key
             .into_iter()
             .filter(|it| self.has_leg(&|leg| leg.fate == it.0));
         let has_own = self.has_leg(&|leg| leg.from == leg.to && leg.fate == Fate::Arrived);
-        lines.extend(has_own.then(|| "@ to itself".into()));
-        lines.extend(key.map(|it| it.1.into()).chain(self.omissions()));
+        lines.extend(has_own.then(|| format!("@ {}", t!("to itself"))));
+        lines.extend(key.map(|it| it.1).chain(self.omissions()));
         lines
     }
 
@@ -64,7 +70,7 @@ impl Sequence {
         let list = |legs: &[Leg], end: fn(&Leg) -> usize| {
             let places = self.lifelines.iter().enumerate();
             let named = places.filter(|(place, _)| legs.iter().any(|leg| end(leg) == *place));
-            Vec::from_iter(named.map(|(_, it)| &*it.name)).join(", ")
+            comma_list(named.map(|(_, it)| &*it.name))
         };
         let mut sentences = Vec::new();
         for row in &self.rows {
@@ -79,7 +85,8 @@ impl Sequence {
                 for fate in [Fate::Arrived, Fate::Lost, Fate::Waiting] {
                     let legs = Vec::from_iter(line.iter().copied().filter(|leg| leg.fate == fate));
                     let (from, to) = (list(&legs, |leg| leg.from), list(&legs, |leg| leg.to));
-                    let sentence = || format!("{from} to {to}: {}", message.text(&legs));
+                    let sentence =
+                        || t!("{from} to {to}: {message}", message = message.text(&legs));
                     sentences.extend((!legs.is_empty()).then(sentence));
                 }
             }
@@ -91,7 +98,9 @@ impl Sequence {
 impl Message {
     fn text(&self, legs: &[Leg]) -> String {
         let mut text = self.label.clone();
-        text.extend(self.reports.iter().map(|(report, _)| format!(", {report}")));
+        for (vote, _) in &self.reports {
+            text = t!("{message}, voted {vote}", message = text);
+        }
         text.extend(self.remarks(legs).map(|remarks| format!(" {remarks}")));
         text
     }

@@ -1,6 +1,6 @@
 //! Follows each promise until its proposer counts it, so that a cell can say why it was not counted.
 
-use crate::base::{Ballot, ProcessId};
+use crate::base::{Ballot, ProcessId, t};
 use crate::protocol::{HasKind as _, Kind};
 use crate::simulation::Envelope;
 use crate::view::description::Described;
@@ -8,15 +8,15 @@ use crate::view::description::Described;
 use super::{Builder, Fate, Promise, Request};
 
 impl Promise {
-    /// Returns what to add to its cell. Without that, the proposer would seem to ignore a vote, or to wait or retry for
-    /// no reason.
-    fn remark(&self, has_proposed: bool) -> &'static str {
+    /// Adds a remark to the text of its cell. Without that, the proposer would seem to ignore a vote, or to wait or
+    /// retry for no reason.
+    fn remark(&self, promise: &str, has_proposed: bool) -> String {
         match self.fate {
-            Fate::Lost => ", lost",
-            Fate::Stale => ", counted for a later ballot",
-            Fate::InFlight if !has_proposed => ", not received",
-            _ if self.has_vote => ", not counted",
-            _ => "",
+            Fate::Lost => t!("{promise}, lost"),
+            Fate::Stale => t!("{promise}, counted for a later ballot"),
+            Fate::InFlight if !has_proposed => t!("{promise}, not received"),
+            _ if self.has_vote => t!("{promise}, not counted"),
+            _ => promise.into(),
         }
     }
 }
@@ -107,7 +107,7 @@ impl<'a, P: Described> Builder<'a, P> {
             let cells = cells.into_iter().flatten();
             cells
                 .filter(|cell| cell.lane == promise.lane)
-                .for_each(|cell| cell.text += promise.remark(attempt.has_proposed));
+                .for_each(|cell| cell.text = promise.remark(&cell.text, attempt.has_proposed));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Summarizes the part of a run that is trimmed off.
 
-use crate::base::ProcessId;
+use crate::base::{ProcessId, t};
 use crate::export::chart::block::{Look, RED, SOFT};
 use crate::simulation::Stored;
 use crate::view::description::Described;
@@ -15,8 +15,10 @@ impl<P: Described> Builder<'_, P> {
         };
         promise.take_if(|_| stored.lost_promise().is_some());
         if vote.take_if(|_| stored.lost_vote().is_some()).is_some() {
-            self.trimmed
-                .push((format!("{} has lost its vote", self.source.name(id)), RED));
+            self.trimmed.push((
+                t!("{name} has lost its vote", name = self.source.name(id)),
+                RED,
+            ));
         }
     }
 
@@ -33,7 +35,8 @@ impl<P: Described> Builder<'_, P> {
             .enumerate()
             .filter_map(|(lane, it)| Some((lane, it.0?)))
         {
-            let column = *votes.get_or_insert_with(|| self.open(0, heading("Earlier votes"), None));
+            let column =
+                *votes.get_or_insert_with(|| self.open(0, heading(t!("Earlier votes")), None));
             let color = source.color_of_vote(vote);
             self.votes.push((vote, lane, column));
             self.add_cell(
@@ -46,12 +49,12 @@ impl<P: Described> Builder<'_, P> {
             .enumerate()
             .filter_map(|(lane, it)| Some((lane, it.1?)))
         {
-            let column =
-                *promises.get_or_insert_with(|| self.open(0, heading("Earlier promises"), None));
+            let column = *promises
+                .get_or_insert_with(|| self.open(0, heading(t!("Earlier promises")), None));
             if let Some(promise) = self.uncounted(proposer, ballot, lane) {
                 promise.column = Some(column);
             }
-            let text = source.with_ballot("promise", ballot);
+            let text = source.promise(ballot);
             self.add_cell(
                 column,
                 Cell::new(lane, 0, text, Look::Hollow, source.color(proposer)),
