@@ -90,7 +90,7 @@ impl Goal {
         // With the original id, the page would mistake this for the first lesson and show that lesson's conclusion.
         scenario.id = format!("goal-{}", self.id);
         // These stay in English, because links store them.
-        scenario.title = format!("Challenge: {}", self.title);
+        scenario.title = [crate::scenario::CHALLENGE, self.title].concat();
         scenario.summary = self.task.into();
         // Remove the lesson's captions (`notes`) and expected outcome, which describe a run in which the user does not
         // interfere.

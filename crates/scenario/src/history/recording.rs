@@ -4,7 +4,7 @@
 //! command of the user or one thing that the simulator does by itself, and produces events. A *keyframe* is a copy of
 //! the whole cluster, from which later states are replayed.
 
-use std::collections::BTreeSet;
+use litemap::LiteMap;
 
 use crate::protocol::{Any, Protocol};
 use crate::simulation::{Cluster, Event, Millis};
@@ -121,7 +121,7 @@ impl<P: Protocol> Recording<P> {
         let processes = cluster.processes().count();
         // The lists store their items in chunks that clones of the run may share. Count those in full, because this
         // recording keeps them alive.
-        let seen = &mut BTreeSet::new();
+        let seen = &mut LiteMap::new();
         let heap_size = |event: &Event<P>| memory::of_event(event, processes);
         let events = self.events.bytes(seen, heap_size) + self.step_ends.bytes(seen, |_| 0);
         let states = self.keyframes.bytes() + memory::of_cluster(cluster);

@@ -22,8 +22,9 @@ mod repeat;
 pub(super) mod restore;
 mod rounds;
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
+
+use litemap::LiteMap;
 
 use crate::base::ProcessId;
 use crate::protocol::{Any, Protocol};
@@ -490,7 +491,7 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the run's memory use in bytes, estimated on the high side.
     pub fn memory(&self) -> usize {
-        let mut seen = BTreeSet::new();
+        let mut seen = LiteMap::new();
         let heap_size = |recorded: &Recorded| memory::of_command(&recorded.command);
         let mut branch =
             |branch: &Branch| size_of::<Branch>() + branch.commands.bytes(&mut seen, heap_size);

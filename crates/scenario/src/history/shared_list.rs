@@ -1,9 +1,10 @@
 //! A list whose clones share memory, and [`Events`], a borrowed view of a run's events in such a list.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::{Index, Range};
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::protocol::{Any, Protocol};
 use crate::simulation::Event;
@@ -108,11 +109,11 @@ impl<T: Clone> SharedList<T> {
     /// returns the heap size of an entry.
     pub(super) fn bytes(
         &self,
-        seen: &mut BTreeSet<usize>,
+        seen: &mut LiteMap<usize, ()>,
         heap_size: impl Fn(&T) -> usize,
     ) -> usize {
         // A chunk that several lists share is counted once. Each chunk also gets four words of overhead.
-        let is_unseen = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr());
+        let is_unseen = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr(), ()).is_none();
         let chunks = self.chunks.iter().filter(is_unseen).map(|chunk| {
             let heap_size: usize = chunk.iter().map(&heap_size).sum();
             size_of::<Vec<T>>()

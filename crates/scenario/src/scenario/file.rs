@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use litemap::LiteMap;
+
 use crate::base::ProcessId;
 use crate::protocol::single::{Invariant, Kind};
 use crate::protocol::{LeaseTerms, ProtocolName};
@@ -295,7 +297,7 @@ fn setup(file: &Object, strictness: Strictness) -> Read<(Setup, Vec<Place>)> {
 /// Reads the processes into `setup`, and returns their screen positions.
 fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Vec<Place>> {
     let mut places = Vec::new();
-    let mut names = std::collections::BTreeSet::new();
+    let mut names = LiteMap::new_vec();
     for item in list.items(limits::PROCESSES)? {
         let field = item.of(list);
         let process = field.object(&["id", "roles", "late", "rounds", "labels", "x", "y"])?;
@@ -313,7 +315,7 @@ fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Ve
             Strictness::Complete => as_read(&name),
             _ => name.to_string(),
         };
-        if !names.insert(read) {
+        if names.insert(read, ()).is_some() {
             return id.wrong(format_args!("is \"{name}\", which is already in use"));
         }
         let roles = roles(&process.need("roles")?)?;

@@ -138,11 +138,15 @@ impl fmt::Display for ScenarioError {
 
 impl std::error::Error for ScenarioError {}
 
+/// The start of a challenge's title.
+pub(crate) const CHALLENGE: &str = "Challenge: ";
+/// The end of the title of a lesson that the user has changed.
+const CHANGED: &str = ", changed";
+
 impl Scenario {
     /// Drops the notes and expectations, for use when a change has made them untrue. If there were notes, appends ",
     /// changed" to the title.
     pub fn forget_story(&mut self) {
-        const CHANGED: &str = ", changed";
         self.expect = Expect::default();
         // Without notes, the title describes no particular run and can stay.
         if self.notes.is_empty() {

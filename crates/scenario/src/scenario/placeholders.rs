@@ -7,11 +7,13 @@
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::base::i18n::translate_in;
+use crate::base::i18n::{translate_in, translate_stored};
+use crate::base::t;
 use crate::simulation::{
     Command, ProcessSpec, Setup, SetupError, as_read, is_name, shorten, shorten_value,
 };
 
+use super::{CHALLENGE, CHANGED};
 use super::{Note, Scenario, Subject, limits};
 
 /// The suffix that makes a placeholder mean a process's proposed value.
@@ -82,14 +84,25 @@ impl Scenario {
 
     /// Returns the title, in the reader's language if the scenario is built in.
     #[doc(hidden)]
-    pub fn shown_title(&self) -> &str {
-        translate_in(&self.id, &self.title)
+    pub fn shown_title(&self) -> String {
+        // Links store the titles that the page makes up in English.
+        if let Some(title) = self
+            .title
+            .strip_prefix(CHALLENGE)
+            .filter(|_| self.id.starts_with("goal-"))
+        {
+            return t!("Challenge: {title}", title = translate_stored(title));
+        }
+        match self.title.strip_suffix(CHANGED) {
+            Some(title) => t!("{title}, changed", title = translate_in(&self.id, title)),
+            None => translate_in(&self.id, &self.title).into(),
+        }
     }
 
     /// Returns the summary, in the reader's language if the scenario is built in.
     #[doc(hidden)]
     pub fn shown_summary(&self) -> &str {
-        translate_in(&self.id, &self.summary)
+        translate_stored(translate_in(&self.id, &self.summary))
     }
 
     /// Returns the first value that the script has this process propose.

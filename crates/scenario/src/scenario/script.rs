@@ -1,7 +1,8 @@
 //! Reads and writes the commands in a scenario file's script. Each is an object whose `do` field names its kind.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::multi::Request;
@@ -49,7 +50,7 @@ pub const FORMS: [(&str, &[&str]); 19] = [
 
 /// The context for parsing commands: the id of each process by its name, and how to validate proposed values.
 pub struct Names<'a> {
-    processes: BTreeMap<&'a str, ProcessId>,
+    processes: LiteMap<&'a str, ProcessId>,
     /// Whether proposed values must be valid commands of a replicated log.
     log: bool,
 }
@@ -60,8 +61,10 @@ impl<'a> Names<'a> {
             .processes
             .iter()
             .map(|ProcessSpec { name, .. }| &**name);
-        let mut processes = BTreeMap::new();
-        processes.extend(names.zip(setup.ids()));
+        let mut processes = LiteMap::new();
+        for (name, id) in names.zip(setup.ids()) {
+            processes.insert(name, id);
+        }
         Self {
             processes,
             log: setup.protocol.has_log() && !setup.extensions.is_textbook,

@@ -8,6 +8,8 @@
 use std::fmt;
 use std::time::Duration;
 
+use litemap::LiteMap;
+
 use crate::base::{ProcessId, t};
 use crate::protocol::single::Kind;
 use crate::simulation::{Cluster, Event, Fact, MessageId, Millis, shorten};
@@ -127,13 +129,14 @@ impl<'s> Watch<'s> {
         ahead.sort_by_cached_key(|&(time, index)| (time.0, index as u64));
         ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
-        let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
         // Sort the keys for binary search, because every message of the run is looked up among them.
-        keys.sort_unstable();
-        keys.dedup();
+        let mut keys = LiteMap::new_vec();
+        subjects
+            .filter_map(|its| key(scenario, its))
+            .for_each(|key| _ = keys.insert(key, ()));
         let wanted = keys
-            .into_iter()
-            .map(|key| ReferencedMessage { key, sent: None });
+            .keys()
+            .map(|&key| ReferencedMessage { key, sent: None });
         Self {
             scenario,
             ahead,

@@ -11,7 +11,9 @@
 //! because the order of the replicated log explains all replies, which one pass verifies. Other runs are searched key
 //! by key, within a budget.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
+
+use litemap::LiteMap;
 
 use crate::protocol::multi::Request;
 
@@ -63,7 +65,7 @@ pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
         return (Unchecked, None);
     }
     // Commands on different keys are independent, so each key is checked separately.
-    let mut by_key: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
+    let mut by_key: LiteMap<&str, Vec<&Operation>> = LiteMap::new();
     for operation in operations {
         let group = by_key.entry(operation.request.key()).or_default();
         group.push(operation);

@@ -102,7 +102,8 @@ impl<P: Protocol> Cluster<P> {
                 }
             }
             Next::Timer => {
-                if let Some((_, (process, name))) = self.timers.pop_first() {
+                let first = self.timers.first().map(|it| *it.0);
+                if let Some((process, name)) = first.and_then(|due| self.timers.remove(&due)) {
                     self.timer_fires(process, name, events);
                 }
                 self.run_ready_commands(events);
@@ -132,7 +133,7 @@ impl<P: Protocol> Cluster<P> {
                 next = Some((due, what));
             }
         };
-        earlier(self.timers.keys().next().copied(), Next::Timer);
+        earlier(self.timers.first().map(|it| *it.0), Next::Timer);
         earlier(
             self.script.first().map(|&(due, _)| self.script_due(due)),
             Next::Command,

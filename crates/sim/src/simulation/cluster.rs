@@ -6,8 +6,9 @@
 //! command releases or delivers it. A *mutation* is a switch that deliberately breaks one rule of the protocol, or
 //! replaces it with a safe variant.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::base::{ProcessId, Quorums, Roles, Value, Vote};
 use crate::protocol::{
@@ -52,7 +53,7 @@ pub struct Cluster<P: Protocol = Any> {
     /// The commands that replay what a user did, each after a given number of events, in order.
     pub(super) replayed: SharedQueue<Asked>,
     /// The running timers, ordered by when they fire.
-    pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
+    pub(super) timers: LiteMap<Due, (ProcessId, TimerName)>,
     /// The timers that are set under manual delivery, with their durations. They start when it ends.
     pub(super) stopped_timers: Vec<(ProcessId, TimerName, Millis)>,
     /// The commands that wait for a message to be sent.
@@ -172,7 +173,7 @@ impl<P: Protocol> Cluster<P> {
             transit: Transit::new(setup.processes.len()),
             script: SharedQueue::default(),
             replayed: SharedQueue::default(),
-            timers: BTreeMap::new(),
+            timers: LiteMap::new(),
             stopped_timers: Vec::new(),
             waiting: Waiting::default(),
             next_order: 0,

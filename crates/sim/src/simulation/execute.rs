@@ -245,7 +245,7 @@ impl<P: Protocol> Cluster<P> {
         // The message gets a new tie-breaker, so it comes after everything that is already due at its new arrival time.
         let order = self.next_order();
         self.transit.put(envelope.clone(), order);
-        self.transit.delayed.insert(envelope.id);
+        self.transit.delayed.insert(envelope.id, ());
         self.record(events, Fact::Delayed { envelope, by });
         Ok(())
     }
@@ -253,7 +253,7 @@ impl<P: Protocol> Cluster<P> {
     /// Returns whether a command has delayed this message.
     #[doc(hidden)]
     pub fn is_delayed(&self, message: super::MessageId) -> bool {
-        self.transit.delayed.contains(&message)
+        self.transit.delayed.contains_key(&message)
     }
 
     fn crash(&mut self, process: ProcessId, amnesia: Amnesia, events: &mut Vec<Event<P>>) {

@@ -1,7 +1,8 @@
 //! The state of the network links between processes: which are cut, and which have their own delay.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::base::{ProcessId, ProcessSet};
 
@@ -13,7 +14,7 @@ pub(super) struct Links {
     /// For each sender, the processes that it cannot reach. Empty if nothing is cut. Senders in the same partition
     /// group share one set, so a set may contain its own sender.
     cut: Vec<Arc<ProcessSet>>,
-    delays: BTreeMap<(ProcessId, ProcessId), DelayRange>,
+    delays: LiteMap<(ProcessId, ProcessId), DelayRange>,
 }
 
 impl Links {

@@ -4,6 +4,8 @@
 
 use std::sync::Arc;
 
+use litemap::LiteMap;
+
 use crate::base::{Amnesia, ProcessId, ProcessSet, Quorums, Roles, is_blank, is_showable, shorten};
 use crate::protocol::{
     AnyMutation, Extensions, Mutations, Parameters, PrepareTo, ProtocolName, multi,
@@ -290,13 +292,13 @@ impl Setup {
         if count > PROCESS_LIMIT {
             return Err(SetupError::TooManyProcesses { count });
         }
-        let mut names = std::collections::BTreeSet::new();
+        let mut names = LiteMap::new_vec();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
             // Use the lenient check, because existing share links and files have names that `is_name` rejects.
             if !is_allowed_stored_name(name) {
                 return Err(SetupError::Name { index });
             }
-            if !names.insert(name) {
+            if names.insert(name, ()).is_some() {
                 let name = name.clone();
                 return Err(SetupError::DoubleName { index, name });
             }

@@ -3,8 +3,10 @@
 //! A *held* message is paused in the network until a command releases or delivers it. An [`Nth`] names a message by its
 //! kind, sender, receiver and count.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use litemap::LiteMap;
 
 use crate::base::ProcessId;
 use crate::protocol::{HasKind, Kind};
@@ -20,17 +22,18 @@ const MAX_SCAN: usize = 96;
 /// The number of messages sent, indexed by kind.
 type Counts = [u32; Kind::ALL.len()];
 
-/// All messages that are in flight or held, and counts of the messages sent so far.
+/// All messages that are in flight or held, and counts of the messages sent so far. Its maps and those of the index
+/// share their types, because each type of B-tree adds 2 KB to the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Transit<M> {
     moving: BTreeMap<Due, Envelope<M>>,
-    held: BTreeMap<MessageId, Envelope<M>>,
+    held: BTreeMap<Due, Envelope<M>>,
     /// The message counts, indexed by sender and then by receiver.
     sent: Vec<Vec<Counts>>,
     /// Whether a command, such as `drop`, has ever selected a particular message.
     was_selected: bool,
     /// The messages that a command has delayed.
-    pub(super) delayed: std::collections::BTreeSet<MessageId>,
+    pub(super) delayed: LiteMap<MessageId, ()>,
     /// The index, which exists only while there are many messages and a command has selected one. Clones share it until
     /// one of them changes.
     index: Option<Arc<Index>>,
@@ -39,43 +42,63 @@ pub(super) struct Transit<M> {
 /// An index that finds a message by id or by [`Nth`] without a scan. Most runs never select a message, and need none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Index {
-    moving: BTreeMap<MessageId, Due>,
-    by_nth: BTreeSet<(ProcessId, ProcessId, Kind, u32, MessageId)>,
+    moving: BTreeMap<(u64, MessageId), Due>,
+    by_nth: BTreeMap<(u64, MessageId), Due>,
 }
 
 impl Index {
     fn add(&mut self, envelope: &Envelope<impl HasKind>, order: u64) {
         if !envelope.held {
             let due = (envelope.arrives, order);
-            self.moving.insert(envelope.id, due);
+            self.moving.insert((0, envelope.id), due);
         }
-        self.by_nth.insert(index_key(envelope));
+        self.by_nth
+            .insert(index_key(envelope), (envelope.arrives, order));
     }
 
     fn remove(&mut self, envelope: &Envelope<impl HasKind>) {
-        self.moving.remove(&envelope.id);
+        self.moving.remove(&(0, envelope.id));
         self.by_nth.remove(&index_key(envelope));
     }
 
     /// Returns the id of the oldest remaining message among an original and its duplicates.
     fn oldest(&self, which: Nth) -> Option<MessageId> {
-        let Nth {
+        // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
+        let all = |id| (packed(which), MessageId(id));
+        let mut found = self.by_nth.range(all(0)..=all(u64::MAX));
+        found.next().map(|(key, _)| key.1)
+    }
+}
+
+/// Packs an [`Nth`] into one number. A process's id has at most 12 bits.
+fn packed(
+    Nth {
+        kind,
+        from,
+        to,
+        nth,
+    }: Nth,
+) -> u64 {
+    u64::from(from.0) << 52 | u64::from(to.0) << 40 | (kind as u64) << 32 | u64::from(nth)
+}
+
+/// Returns a message's key in the index: its [`Nth`], followed by its id.
+fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (u64, MessageId) {
+    let (&Envelope { from, to, nth, .. }, kind) = (envelope, envelope.message.kind());
+    (
+        packed(Nth {
             kind,
             from,
             to,
             nth,
-        } = which;
-        // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
-        let all = |id| (from, to, kind, nth, MessageId(id));
-        let mut found = self.by_nth.range(all(0)..=all(u64::MAX));
-        found.next().map(|key| key.4)
-    }
+        }),
+        envelope.id,
+    )
 }
 
-/// Returns a message's key in the index: the fields of its [`Nth`], followed by its id.
-fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (ProcessId, ProcessId, Kind, u32, MessageId) {
-    let &Envelope { from, to, nth, .. } = envelope;
-    (from, to, envelope.message.kind(), nth, envelope.id)
+/// Returns the key of a held message, which is due at no time.
+fn held_key(id: MessageId) -> Due {
+    (Millis(0), id.0)
 }
 
 impl<M: HasKind + Clone> Transit<M> {
@@ -135,7 +158,7 @@ impl<M: HasKind + Clone> Transit<M> {
         }
         // A held message has no arrival time, so it stays out of the delivery queue.
         if envelope.held {
-            self.held.insert(envelope.id, envelope);
+            self.held.insert(held_key(envelope.id), envelope);
         } else {
             self.moving.insert((envelope.arrives, order), envelope);
         }
@@ -189,18 +212,19 @@ impl<M: HasKind + Clone> Transit<M> {
     }
 
     fn find_id(&self, id: MessageId) -> Option<&Envelope<M>> {
-        if let Some(held) = self.held.get(&id) {
+        if let Some(held) = self.held.get(&held_key(id)) {
             return Some(held);
         }
         match &self.index {
-            Some(index) => self.moving.get(index.moving.get(&id)?),
+            Some(index) => self.moving.get(index.moving.get(&(0, id))?),
             None => self.moving.values().find(|envelope| envelope.id == id),
         }
     }
 
     /// Returns the oldest remaining message among an original and its duplicates.
     fn find_nth(&self, which: Nth) -> Option<&Envelope<M>> {
-        if let Some(index) = &self.index {
+        // Only real processes have sent messages, and only their ids fit in the index's keys.
+        if let Some(index) = self.index.as_ref().filter(|_| self.was_sent(which)) {
             return self.find_id(index.oldest(which)?);
         }
         let is_match = |envelope: &&Envelope<M>| {
@@ -216,9 +240,9 @@ impl<M: HasKind + Clone> Transit<M> {
     pub(super) fn take(&mut self, id: MessageId) -> Option<Envelope<M>> {
         // One removal is often followed by more, so the index is worth building.
         self.enable_index();
-        let envelope = match (self.held.remove(&id), &self.index) {
+        let envelope = match (self.held.remove(&held_key(id)), &self.index) {
             (Some(held), _) => held,
-            (None, Some(index)) => self.moving.remove(index.moving.get(&id)?)?,
+            (None, Some(index)) => self.moving.remove(index.moving.get(&(0, id))?)?,
             (None, None) => {
                 let (&due, _) = self.moving.iter().find(|(_, envelope)| envelope.id == id)?;
                 self.moving.remove(&due)?

@@ -1,6 +1,8 @@
 //! Commands that wait because the message that they name has not been sent yet.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
 
 use crate::base::ProcessId;
 use crate::protocol::Kind;
@@ -14,7 +16,7 @@ type Key = (ProcessId, ProcessId, Kind, u32);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Waiting {
     /// The commands that wait for each message, each with a number that orders them by age.
-    by_message: BTreeMap<Key, Vec<(u64, Command)>>,
+    by_message: LiteMap<Key, Vec<(u64, Command)>>,
     /// The commands whose message has just been sent.
     ready: VecDeque<Command>,
 }
@@ -42,7 +44,7 @@ impl Waiting {
 
     /// Returns all waiting commands, ordered by message.
     pub(super) fn into_all(self) -> impl Iterator<Item = Command> {
-        let all = self.by_message.into_values().flatten();
+        let all = self.by_message.into_iter().flat_map(|it| it.1);
         all.map(|(_, command)| command)
     }
 

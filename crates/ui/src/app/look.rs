@@ -4,7 +4,6 @@
 use yew::prelude::*;
 
 use crate::Active;
-use crate::base::i18n::translate_in;
 use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token};
@@ -123,9 +122,4 @@ pub fn protected(parts: Vec<(&str, bool)>) -> Html {
         }
     };
     parts.into_iter().map(draw).collect()
-}
-
-/// Returns a run's title in the reader's language, unless the user wrote it.
-pub fn run_title(run: &Run) -> &str {
-    translate_in(&run.scenario().id, run.title())
 }

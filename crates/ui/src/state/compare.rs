@@ -59,7 +59,7 @@ fn side(session: &Session, (run, branch): BranchRef) -> Option<Side> {
     let name = branch_name(session, &run, run.branch());
     let title = match session.runs().len() {
         1 => String::new(),
-        _ => run.scenario().shown_title().into(),
+        _ => run.scenario().shown_title(),
     };
     Some(Side::new(run, name, title))
 }

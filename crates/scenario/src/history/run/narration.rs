@@ -8,6 +8,7 @@ use std::cell::LazyCell;
 use std::sync::{Arc, OnceLock};
 
 use crate::base::i18n::add_sentence;
+use crate::base::i18n::translate_in;
 use crate::base::t;
 use crate::protocol::{HasKind as _, Protocol};
 use crate::record::event_name;
@@ -153,7 +154,8 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the author's title, or else the scenario's.
     pub fn title(&self) -> &str {
-        self.authored_title().unwrap_or(self.scenario.shown_title())
+        let own = || translate_in(&self.scenario.id, &self.scenario.title);
+        self.authored_title().unwrap_or_else(own)
     }
 
     pub(in crate::history) fn authored_title(&self) -> Option<&str> {

@@ -1,7 +1,8 @@
 //! The replicated state machine: a small key-value store of integers, and the parser for its commands.
 
-use std::collections::BTreeMap;
 use std::fmt;
+
+use litemap::LiteMap;
 
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
@@ -42,7 +43,7 @@ impl fmt::Display for NoCommand {
 
 /// A key-value store of integers. This is the state machine that replicas execute.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Store(BTreeMap<String, i64>);
+pub struct Store(LiteMap<String, i64>);
 
 impl Store {
     /// Executes a command. Returns the key's value afterward, which is the command's result, or `None` if the key is

@@ -90,7 +90,7 @@ pub fn Check(props: &CheckProps) -> Html {
         other => other.name(),
     };
     html! {
-        <section class="checker" aria-labelledby="check-title" data-check={status}>
+        <section class="checker" lang="en" aria-labelledby="check-title" data-check={status}>
             <header>
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>

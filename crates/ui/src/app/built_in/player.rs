@@ -160,7 +160,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     );
     let mut events = run.events().iter().rev();
     let latest = events.find(|it| !matches!(it.fact, Fact::Sent(_) | Fact::Delivered(_)));
-    let caption = latest.map_or(scenario.shown_title().to_owned(), |it| {
+    let caption = latest.map_or(scenario.shown_title(), |it| {
         moment.names.fact(&it.fact).to_string()
     });
     html! {

@@ -104,6 +104,10 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     if let Some(notes) = session.run().notes_of_text() {
         session.run_mut().set_narration(Some(notes));
     }
+    put(
+        "lang",
+        &session.run().authoring().language().unwrap_or_default(),
+    );
     if Reflect::has(&detail, &JsString::from("session")).unwrap_or_default() {
         put("protocol", session.run().scenario().setup.protocol.name());
         put("title", session.run().title());

@@ -26,7 +26,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
         Some(rule) => t!("What if… {rule}?", rule = lower(rule.label())),
         None => pair
             .clone()
-            .unwrap_or_else(|| session.run().scenario().shown_title().into()),
+            .unwrap_or_else(|| session.run().scenario().shown_title()),
     };
     let swap = Action::Compare(CompareAction::Swap);
     html! {

@@ -8,7 +8,6 @@ use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
 use crate::app::log_table::TablePlace;
 use crate::app::log_table::legend::legend;
-use crate::app::look::run_title;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::parts::PARTS;
@@ -57,7 +56,7 @@ pub fn embedded(
     // The tools of full controls need the cluster, so there the panel shows the view.
     let view = chosen_view(page.session.borrow().run()).filter(|view| view.is_diagram() && !full);
     let hidden = kind == Controls::None;
-    let title = run_title(page.session.borrow().run()).to_owned();
+    let title = page.session.borrow().run().title().to_owned();
     html! {
         <main class={embed_classes(kind)}>
             <h1 class="unseen">{ title }</h1>

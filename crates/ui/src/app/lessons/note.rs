@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{find, reveal};
-use crate::app::look::{Look, run_title};
+use crate::app::look::Look;
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
 use crate::history::Run;
@@ -35,7 +35,7 @@ fn of_note(run: &Run, timed_note: &Beat) -> Caption {
 /// Returns the caption before the first note.
 fn opening(run: &Run) -> Caption {
     let summary = match run.narration() {
-        Some(_) => run_title(run),
+        Some(_) => run.title(),
         None => run.scenario().shown_summary(),
     };
     let text = if summary.is_empty() {

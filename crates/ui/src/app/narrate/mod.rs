@@ -56,7 +56,7 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
             <label class="field">
                 <span>{ t!("Title") }</span>
                 <input type="text" dir="auto" autocomplete="off" value={narration.title.clone()}
-                    placeholder={run.scenario().shown_title().to_owned()} {oninput} />
+                    placeholder={run.scenario().shown_title()} {oninput} />
             </label>
             <div class="actions">
                 <button type="button" class="primary" onclick={press(dispatch, open(Dialog::Share), None)}>{ t!("Preview and share") }</button>

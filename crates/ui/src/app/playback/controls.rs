@@ -41,7 +41,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let playing = page.time.mode.is_playing();
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
-            <button type="button" class={rewind.clone()} aria-label={t!("Restart")} title={fresh.unwrap_or(t!("Start over with the same proposals"))}
+            <button type="button" class={rewind.clone()} aria-label={t!("the run" @ "Restart")} title={fresh.unwrap_or(t!("Start over with the same proposals"))}
                 aria-disabled={fresh.is_some().to_string()} onclick={send(Action::Time(TimeAction::Restart), fresh)}><svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9" /></svg></button>
             <button type="button" class={rewind} aria-label={t!("Step back")} title={start.unwrap_or(t!("Go back one event"))}
                 aria-disabled={start.is_some().to_string()} onclick={send(Action::Time(TimeAction::StepBack), start)}>{ icon("M15 4L7 10l8 6zM4 4v12") }</button>

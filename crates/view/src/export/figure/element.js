@@ -221,7 +221,7 @@ class PaxosFigure extends HTMLElement {
     /** @type {any} */
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
-    if (this.lang) live.lang = this.lang;
+    live.lang = this.lang || 'en';
     // The player scales down to the figure's height. On a slide, that has to include the row below it.
     live.style.setProperty('max-height', `${this.#find('section').offsetHeight - (roomFor(this) ? 50 : 0)}px`);
     const { scenario = '' } = drawing;

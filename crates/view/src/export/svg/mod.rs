@@ -85,7 +85,7 @@ pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
         names,
         run.cluster(),
         &run.recorded().to_vec(),
-        scenario.shown_title(),
+        &scenario.shown_title(),
         "",
         run.shows_table(),
     )

@@ -21,8 +21,9 @@ mod space;
 #[doc(hidden)]
 pub mod strip;
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
+
+use litemap::LiteMap;
 
 use crate::base::ProcessId;
 use crate::base::hundredths;
@@ -181,7 +182,7 @@ pub struct Diagram<P: Protocol = Any> {
     /// The `marks`, plus those for changes of the network.
     all_marks: Vec<Mark>,
     /// The index in `strokes` of each message that is in flight or held.
-    open: BTreeMap<MessageId, usize>,
+    open: LiteMap<MessageId, usize>,
     /// The acceptor that voted most recently.
     voter: Option<ProcessId>,
     /// The first process that sent each value, indexed by value. It is used for messages without a ballot.
@@ -206,7 +207,7 @@ impl<P: Described> Diagram<P> {
             strokes: Vec::new(),
             marks: Vec::new(),
             all_marks: Vec::new(),
-            open: BTreeMap::new(),
+            open: LiteMap::new(),
             voter: None,
             first_senders: Vec::new(),
             events: 0,

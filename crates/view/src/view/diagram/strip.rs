@@ -4,7 +4,7 @@
 //! A *strip* is a part of the diagram with a linear time scale. The web page, its comparison of two runs and the
 //! exported SVG file all use this code, and differ only in how they cut the diagram into strips.
 
-use std::collections::BTreeSet;
+use litemap::LiteMap;
 
 use crate::base::i18n::translate;
 use crate::base::{Phrase, ProcessId, shorten_name, t};
@@ -249,7 +249,7 @@ pub(crate) fn place_labels<'a, M>(
         it.from != it.to && (scale.left..scale.right).contains(&middle)
     };
     let mut waiting = Vec::from_iter(strokes.iter().copied().enumerate().filter(has_label));
-    let (mut placed, mut labeled) = (Vec::new(), BTreeSet::new());
+    let (mut placed, mut labeled) = (Vec::new(), LiteMap::new_vec());
     let passes = 1 + usize::from(with_repeats);
     for (of_required, is_repeat) in [(true, false), (true, true), (false, false), (false, true)] {
         waiting.retain(|&(index, stroke)| {
@@ -264,7 +264,7 @@ pub(crate) fn place_labels<'a, M>(
             // same receiver.
             let keys = ["from", "to"].into_iter().zip([stroke.from, stroke.to]);
             let keys = Vec::from_iter(keys.map(|(end, id)| format!("{end} {} {full}", id.0)));
-            if !is_repeat && keys.iter().any(|key| labeled.contains(key)) {
+            if !is_repeat && keys.iter().any(|key| labeled.contains_key(key)) {
                 return true;
             }
             // A horizontal label is easily mistaken for another line's, so try one only as a last resort, and only
@@ -281,7 +281,7 @@ pub(crate) fn place_labels<'a, M>(
                 Some((stroke, place, text.clone()))
             });
             if found.is_some() {
-                labeled.extend(keys);
+                keys.into_iter().for_each(|key| _ = labeled.insert(key, ()));
             }
             placed.extend(found);
             false

@@ -1,5 +1,7 @@
 //! Groups the waiting messages of manual delivery by broadcast, and delivers messages together with their replies.
 
+use litemap::LiteMap;
+
 use crate::base::{ProcessId, ProcessSet};
 use crate::history::Run;
 use crate::protocol::{HasKind, Kind, ProtocolName};
@@ -50,7 +52,7 @@ fn is_reply<P: Described>(
 pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
     let mut all: Vec<Broadcast<P::Message>> = Vec::new();
     // The broadcast of each message and its place there, by message id.
-    let mut places = std::collections::BTreeMap::<u64, (usize, usize)>::new();
+    let mut places = LiteMap::<u64, (usize, usize)>::new();
     // The time of the current action, its first new broadcast, and the message that it delivered.
     let (mut now, mut first_new, mut handled) = (None, 0, None);
     let mut latest_exchange = None;

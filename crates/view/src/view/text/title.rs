@@ -14,7 +14,8 @@ pub fn of_branch(branch: &Branch) -> String {
 
 /// Returns the document's title: the shown scenario, and the run's number if there are several.
 pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
-    let title = match session.run().scenario().shown_title() {
+    let title = session.run().scenario().shown_title();
+    let title = match &*title {
         "" => t!("Your own cluster"),
         title => title,
     };

@@ -4,7 +4,6 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
-use crate::app::look::run_title;
 use crate::app::rich_text::th;
 use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::widgets::buttons::{edit_notes, plain_button, press};
@@ -30,31 +29,31 @@ use crate::simulation::shorten;
 /// Draws the library and its button, which shows the title of the open scenario.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
-    let label = shown_title(page, session.run()).to_owned();
+    let label = shown_title(page, session.run());
     button(page, dispatch, label.into())
 }
 
 /// Returns a scenario's title, or a default if it has none.
-fn title(scenario: &Scenario) -> &str {
-    match scenario.shown_title() {
-        "" => t!("Your own cluster"),
-        title => title,
+fn title(scenario: &Scenario) -> String {
+    match scenario.title.is_empty() {
+        true => t!("Your own cluster").into(),
+        false => scenario.shown_title(),
     }
 }
 
 /// Returns the title to show for a run. In quiz mode it is the lesson's question, because the title may give away the
 /// answer.
-pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
+pub fn shown_title(page: &Page, run: &Run) -> String {
     let scenario = run.scenario();
     if run.narration().is_some() && !run.title().is_empty() {
-        return run_title(run);
+        return run.title().into();
     }
     let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
     let lesson = lessons.find(|lesson| page.is_quiz_on() && lesson.id == scenario.id);
     match lesson {
-        Some(lesson) => translate_in(lesson.id, lesson.question),
-        None if is_shown && page.teaching.hides_future() => t!("Your guess"),
+        Some(lesson) => lesson.shown_question().into(),
+        None if is_shown && page.teaching.hides_future() => t!("Your guess").into(),
         None => title(scenario),
     }
 }
@@ -178,7 +177,7 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
             true => edit_notes(dispatch, run.id()),
             false => press(dispatch, show, None),
         };
-        let title = t!("Run {number}: {title}", number = index + 1, title = shorten(shown_title(page, run), 60)) + " ";
+        let title = t!("Run {number}: {title}", number = index + 1, title = shorten(&shown_title(page, run), 60)) + " ";
         html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
     });
     let buttons = Vec::from_iter(runs);
@@ -353,7 +352,7 @@ fn meets(scenario: &Scenario, group: &str, query: &str) -> bool {
         .iter()
         .map(|note| scenario.filled_in(&note.text));
     let texts = [
-        scenario.shown_title(),
+        &scenario.shown_title(),
         scenario.shown_summary(),
         &scenario.id,
         group,

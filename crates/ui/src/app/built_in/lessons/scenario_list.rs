@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::base::i18n::{translate, translate_in};
+use crate::base::i18n::translate;
 use crate::base::t;
 use crate::scenario::{COURSE, GROUPS, Lesson, Scenario};
 
@@ -91,8 +91,8 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
 /// their summary.
 fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
     let text = match lesson {
-        Some(lesson) if seen => translate_in(lesson.id, lesson.seen),
-        Some(lesson) => translate_in(lesson.id, lesson.question),
+        Some(lesson) if seen => lesson.shown_takeaway(),
+        Some(lesson) => lesson.shown_question(),
         None => scenario.shown_summary(),
     };
     text.into()

@@ -278,7 +278,7 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
         weights.push(weight);
     }
     weights.retain(|(_, weight)| *weight != 1);
-    weights.sort_unstable();
+    weights.sort_by_cached_key(|(id, _)| u64::from(id.0));
     let uneven = Uneven {
         weights,
         promises,

@@ -58,7 +58,7 @@ pub fn trace_card(page: &Page, dispatch: &Dispatch) -> Html {
     let place = validation.place.as_ref().map(|place| format!("{place}: "));
     let says = visible(&validation.says);
     html! {
-        <section class="checker story" aria-labelledby="own-log-title" data-log={validation.verdict.clone()}>
+        <section class="checker story" lang="en" aria-labelledby="own-log-title" data-log={validation.verdict.clone()}>
             <header>
                 <h2 id="own-log-title">{ &*validation.name }</h2>
                 <button type="button" class="icon" aria-label="Close the result" onclick={close(dispatch)}>{ "×" }</button>
