@@ -35,7 +35,7 @@ pub fn templates(root: &Path) -> Outcome<[Catalog; 2]> {
     };
     let [mut main, mut scenarios] = [metadata.clone(), metadata].map(Catalog::new);
     let mut paths = vec![root.join("index.html")];
-    for folder in [SCENARIOS, "crates", "www"] {
+    for folder in [SCENARIOS, "crates", "src", "www"] {
         add_files(&root.join(folder), &mut paths)?;
     }
     for path in paths {

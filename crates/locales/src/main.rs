@@ -2,6 +2,7 @@
 //!
 //! - `translations compile FOLDER` writes the compiled catalogs there.
 //! - `translations update ROOT [TAG]` updates the templates and the catalogs, and starts those of a new language.
+//! - `translations pseudo ROOT FOLDER` writes a compiled pseudo-language there, in place of Chinese.
 
 use std::error::Error;
 use std::path::Path;
@@ -18,6 +19,8 @@ fn main() -> ExitCode {
         ["compile", folder] => compile_all(Path::new(folder)),
         #[cfg(feature = "extract")]
         ["update", root, ref tags @ ..] => update(Path::new(root), tags),
+        #[cfg(feature = "extract")]
+        ["pseudo", root, folder] => compile_pseudo(Path::new(root), Path::new(folder)),
         _ => Err("usage: script/translations [TAG]".into()),
     };
     outcome.map_or_else(
@@ -43,12 +46,9 @@ fn compile_all(folder: &Path) -> Outcome {
 
 #[cfg(feature = "extract")]
 fn update(root: &Path, new_tags: &[&str]) -> Outcome {
-    use paxos_locales::merge::{merge, parse, pseudo};
+    use paxos_locales::merge::{merge, parse};
     use polib::catalog::Catalog;
     use polib::po_file::write_to_file;
-
-    /// The tag of the pseudo-language.
-    const PSEUDO: &str = "en-XA";
 
     let is_part = |part: &str| {
         (2..=8).contains(&part.len()) && part.bytes().all(|it| it.is_ascii_alphanumeric())
@@ -77,7 +77,6 @@ fn update(root: &Path, new_tags: &[&str]) -> Outcome {
             );
             let in_file = |error| format!("{name}: {error}");
             let mut catalog = match path.exists() {
-                _ if tag == PSEUDO => pseudo(&template),
                 true => merge(
                     &template,
                     &parse(&fs::read_to_string(&path)?).map_err(in_file)?,
@@ -94,6 +93,16 @@ fn update(root: &Path, new_tags: &[&str]) -> Outcome {
                 catalog.count()
             );
         }
+    }
+    Ok(())
+}
+
+#[cfg(feature = "extract")]
+fn compile_pseudo(root: &Path, folder: &Path) -> Outcome {
+    for (domain, template) in DOMAINS.iter().zip(paxos_locales::extract::templates(root)?) {
+        let path = folder.join(format!("zh.{domain}.txt"));
+        polib::po_file::write_to_file(&paxos_locales::merge::pseudo(&template), &path)?;
+        fs::write(&path, compile("zh", &fs::read_to_string(&path)?)?)?;
     }
     Ok(())
 }
