@@ -131,17 +131,7 @@ macro_rules! as_words {
         }
     )*};
 }
-as_words!(
-    str,
-    String,
-    Arc<str>,
-    u8,
-    u16,
-    u32,
-    u64,
-    usize,
-    crate::simulation::Millis
-);
+as_words!(str, String, Arc<str>, u8, u16, u32, u64, usize);
 
 /// Joins phrases as "A, B and C".
 pub fn list_of_phrases(mut items: Vec<Phrase>) -> Phrase {

@@ -15,6 +15,7 @@ mod process_set;
 mod quorum;
 mod roles;
 mod text;
+mod vocabulary;
 
 #[doc(hidden)]
 pub use crate::{mark, named_enum, phrase, t, tp};
@@ -24,10 +25,11 @@ pub use durable::Durable;
 
 #[doc(hidden)]
 pub use decimal::decimal;
-pub use phrase::{Phrase, Token, Vocabulary};
+pub use phrase::{Phrase, Token};
 pub use process_set::ProcessSet;
 pub use quorum::{Quorum, QuorumError, Quorums};
 pub use roles::Roles;
 #[doc(hidden)]
 pub use text::{hundredths, is_blank, is_showable, without_invisible};
 pub use text::{shorten, shorten_name, visible};
+pub use vocabulary::Vocabulary;

@@ -13,7 +13,7 @@ use crate::base::i18n::translate;
 use crate::base::{Phrase, ProcessId, ProcessSet, Vote, tp};
 use crate::protocol::{Protocol, Unfinished};
 
-use super::{Envelope, Fact, LossReason};
+use super::{Envelope, Fact, LossReason, Millis};
 
 use faults::{network_changed, range};
 
@@ -62,7 +62,7 @@ impl<P: Protocol> Names<'_, P> {
             Fact::BacksOff {
                 process,
                 ballot,
-                until,
+                until: Millis(until),
             } => {
                 let (me, ballot) = (self.process(*process), self.ballot(*ballot));
                 tp!(
@@ -131,7 +131,7 @@ impl<P: Protocol> Names<'_, P> {
             Fact::Duplicated { .. } => tp!("{message} is duplicated by the network"),
             Fact::Released { .. } => tp!(
                 "{message} is released and arrives in {delay} ms",
-                delay = envelope.arrives.since(envelope.since)
+                delay = envelope.arrives.since(envelope.since).0
             ),
             Fact::Delayed { by: delay, .. } => tp!("{message} is delayed by {delay} ms"),
             _ => tp!("{message} is held"),
