@@ -26,19 +26,21 @@ function problems() {
   /** What stays as it is: code, users' text, and the parts that are only in English. */
   const VERBATIM = '[translate=no], [lang=en], code, kbd, pre, textarea, script, style, noscript';
   /** Two English words in a row, which do not start a command. */
-  const ENGLISH = /\b(?!(?:set|get|add|cas|replace|remove|with) )[A-Za-z][a-z]+ [a-z]{2,}\b/;
+  const ENGLISH = /\b(?!(?:set|get|add|cas|replace|remove|with|Request|Reply) )[A-Za-z][a-z]+ [a-z]{2,}\b/;
   const found = [];
   /** @type {(node: Node) => string} */
   const textOf = node => {
     if (!(node instanceof Element)) return node instanceof Text ? node.data : '';
-    return node.matches(VERBATIM) ? '·' : `\n${[...node.childNodes].map(textOf).join('')}\n`;
+    if (node.matches(VERBATIM)) return node.textContent?.replace(/[^⟦⟧]+/g, '·') ?? '';
+    return `\n${[...node.childNodes].map(textOf).join('')}\n`;
   };
   const texts = [textOf(document.body), document.title.replace('Paxos Playground', '')];
   for (const element of document.body.querySelectorAll('*')) {
     if (element.closest(VERBATIM)) continue;
     texts.push(...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''));
     const { overflowX, textOverflow } = getComputedStyle(element);
-    const isCut = ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis';
+    // The header hides a summary that has no room, and a legend may be only for screen readers.
+    const isCut = ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis' && !element.matches('.summary, legend');
     if (isCut && element.clientWidth > 2 && element.scrollWidth > element.clientWidth + 2 && element.textContent?.includes('⟦'))
       found.push(`cut off: <${element.localName} class="${element.className}">`);
   }

@@ -58,7 +58,8 @@ pub fn templates(root: &Path) -> Outcome<[Catalog; 2]> {
             Some("html") if file == "index.html" => collector.front_page(&text()?)?,
             Some("json") if file.starts_with(SCENARIOS) => {
                 let scenario: Value = serde_json::from_str(&text()?)?;
-                if scenario["lesson"]["question"].is_null() {
+                // As in `library.rs`, a page has the lessons and the live cluster from the start.
+                if scenario["lesson"]["question"].is_null() && scenario["id"] != "live-cluster" {
                     collector.catalog = &mut scenarios;
                 }
                 collector.scenario(&scenario);

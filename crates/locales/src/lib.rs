@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn the_simulator_reads_a_compiled_catalog() {
         use paxos_sim::base::{i18n, t};
-        let po = "msgid \"\"\nmsgstr \"\"\n\nmsgctxt \"é\"\nmsgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"{count} 票\"\n";
+        let po = "msgid \"\"\nmsgstr \"Language: zh\"\n\nmsgctxt \"é\"\nmsgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"{count} 票\"\n";
         i18n::set_catalog(&compile("zh", "").unwrap());
         i18n::add_catalog(&compile("zh", po).unwrap());
         assert_eq!(t!("é" @ "a vote" | "{count} votes", count = 3), "3 票");

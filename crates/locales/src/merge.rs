@@ -114,7 +114,7 @@ mod tests {
                 .iter()
                 .map(|[id, text]| format!("msgid {id:?}\nmsgstr {text:?}\n\n"));
             parse(&format!(
-                "msgid \"\"\nmsgstr \"\"\n\n{}",
+                "msgid \"\"\nmsgstr \"Language: zh\"\n\n{}",
                 String::from_iter(entries)
             ))
             .unwrap()

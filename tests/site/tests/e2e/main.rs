@@ -32,6 +32,7 @@ mod idle;
 mod injection;
 mod javascript_module;
 mod keyboard;
+mod languages;
 mod large_scenarios;
 mod lazy_loading;
 mod lesson_exercises;

@@ -8,7 +8,6 @@ use std::cell::LazyCell;
 use std::sync::{Arc, OnceLock};
 
 use crate::base::i18n::add_sentence;
-use crate::base::i18n::translate_in;
 use crate::base::t;
 use crate::protocol::{HasKind as _, Protocol};
 use crate::record::event_name;
@@ -154,8 +153,14 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the author's title, or else the scenario's.
     pub fn title(&self) -> &str {
-        let own = || translate_in(&self.scenario.id, &self.scenario.title);
-        self.authored_title().unwrap_or_else(own)
+        self.authored_title().unwrap_or(&self.scenario.title)
+    }
+
+    /// Like [`Run::title`], in the reader's language if the scenario is built in.
+    #[doc(hidden)]
+    pub fn shown_title(&self) -> String {
+        self.authored_title()
+            .map_or_else(|| self.scenario.shown_title(), String::from)
     }
 
     pub(in crate::history) fn authored_title(&self) -> Option<&str> {

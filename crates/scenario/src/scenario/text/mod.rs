@@ -30,6 +30,8 @@ mod syntax;
 mod words;
 mod writer;
 
+use crate::base::{i18n::translate, mark};
+
 pub use caption::describe;
 pub use compile::{Compiled, EMPTY_NOTE, recaption};
 pub(crate) use lines::is_note_in;
@@ -41,3 +43,17 @@ pub(crate) use writer::Transcript;
 
 /// The script that a new author starts from: the second case in Ongaro and Ousterhout’s Paxos lecture.
 pub const EXAMPLE: &str = include_str!("example.paxos");
+
+/// Returns [`EXAMPLE`] with its title and its note in the reader's language.
+#[doc(hidden)]
+pub fn example() -> String {
+    let texts = [
+        mark!("Not chosen, but seen"),
+        mark!("Only S3 has voted, so nothing is chosen yet."),
+    ];
+    texts
+        .into_iter()
+        .fold(EXAMPLE.into(), |script: String, text| {
+            script.replace(text, translate(text))
+        })
+}

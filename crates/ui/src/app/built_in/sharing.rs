@@ -110,7 +110,7 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     );
     if Reflect::has(&detail, &JsString::from("session")).unwrap_or_default() {
         put("protocol", session.run().scenario().setup.protocol.name());
-        put("title", session.run().title());
+        put("title", &session.run().shown_title());
         put("view", session.run().view().map_or("", View::name));
         put(
             "votes",
@@ -121,7 +121,7 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     }
     let shown = page.as_scenario();
     let run = session.run();
-    put("title", run.title());
+    put("title", &run.shown_title());
     match built_in(&shown.id) {
         Some(known) if known == shown && run.authoring().adds_nothing_to(&shown) => {
             put("id", &shown.id)

@@ -56,7 +56,7 @@ pub fn embedded(
     // The tools of full controls need the cluster, so there the panel shows the view.
     let view = chosen_view(page.session.borrow().run()).filter(|view| view.is_diagram() && !full);
     let hidden = kind == Controls::None;
-    let title = page.session.borrow().run().title().to_owned();
+    let title = page.session.borrow().run().shown_title();
     html! {
         <main class={embed_classes(kind)}>
             <h1 class="unseen">{ title }</h1>

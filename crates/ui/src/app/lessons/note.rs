@@ -35,7 +35,7 @@ fn of_note(run: &Run, timed_note: &Beat) -> Caption {
 /// Returns the caption before the first note.
 fn opening(run: &Run) -> Caption {
     let summary = match run.narration() {
-        Some(_) => run.title(),
+        Some(_) => &run.shown_title(),
         None => run.scenario().shown_summary(),
     };
     let text = if summary.is_empty() {

@@ -114,7 +114,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     let mut way = match envelope.held {
         true if cluster.is_in_hand() => tp!("{route}, waiting for you to deliver it"),
         true => tp!("{route}, held"),
-        false => tp!("{route}, arrives at {time} ms", time = envelope.arrives),
+        false => tp!("{route}, arrives at {time} ms", time = envelope.arrives.0),
     };
     if envelope.copy {
         way = tp!("{message}, a duplicate", message = way);

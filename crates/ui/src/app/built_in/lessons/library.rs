@@ -10,7 +10,7 @@ use crate::app::widgets::buttons::{edit_notes, plain_button, press};
 use crate::base::i18n::{translate, translate_in};
 use crate::base::t;
 use crate::history::Run;
-use crate::scenario::text::EXAMPLE;
+use crate::scenario::text::example;
 use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in, has_library};
 
 use super::scenario_list::ScenarioList;
@@ -46,7 +46,7 @@ fn title(scenario: &Scenario) -> String {
 pub fn shown_title(page: &Page, run: &Run) -> String {
     let scenario = run.scenario();
     if run.narration().is_some() && !run.title().is_empty() {
-        return run.title().into();
+        return run.shown_title();
     }
     let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
@@ -329,7 +329,7 @@ fn starting_points(dispatch: &Dispatch) -> Html {
         <div class="actions">
             { start(t!("Start with a blank canvas"), OpenAction::Blank) }
             { start(t!("Five servers, S1 to S5"), OpenAction::Servers) }
-            { start(t!("Write a run as text"), OpenAction::Script(EXAMPLE.into())) }
+            { start(t!("Write a run as text"), OpenAction::Script(example().into())) }
         </div>
     }
 }

@@ -170,7 +170,7 @@ fn switch(
                     <p class="variant">{ t!("A safe variant of this rule. You can confirm that with the model checker.") }</p>
                 }
                 <p>{ rule.meaning() }</p>
-                <p class="source">{ with_space(&t!("Changes “{line}”.")) }{ rule.source() }</p>
+                <p class="source">{ with_space(&t!("Changes “{line}”.")) }<span lang="en">{ rule.source() }</span></p>
                 { compare }
             </details>
         </div>

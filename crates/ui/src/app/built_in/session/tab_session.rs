@@ -6,7 +6,7 @@ use web_sys::Storage;
 use crate::history::Session;
 
 use super::storage::{last_fingerprint, recognize_session};
-use crate::app::browser::dom::{get, is_framed, number};
+use crate::app::browser::dom::{get, is_framed, number, root};
 use crate::app::browser::storage::tab_storage;
 use crate::app::state::Page;
 
@@ -33,7 +33,8 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
     let session = page.session.borrow();
     // Remove the old session first, so that if storage is full, a reload shows what the URL names.
     let _ = storage.remove_item(KEY);
-    if page.has_left_url(scenario, has_link) {
+    let switches_language = root().is_some_and(|root| root.has_attribute("data-translating"));
+    if page.has_left_url(scenario, has_link) || switches_language && page.side_by_side().is_none() {
         let _ = storage.set_item(OWN, &last_fingerprint());
         let _ = storage.set_item(KEY, &session.save());
     }

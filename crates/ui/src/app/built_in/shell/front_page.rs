@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::app::state::{Page, Screen};
 use crate::scenario::COURSE;
-use crate::scenario::text::EXAMPLE;
+use crate::scenario::text::example;
 
 use super::demo::Demo;
 use crate::protocol::ProtocolName;
@@ -40,7 +40,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         "build" => vec![Action::Open(OpenAction::Sandbox)],
         "live" => vec![Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos))],
         "servers" => vec![Action::Open(OpenAction::Servers)],
-        "text" => vec![Action::Open(OpenAction::Script(EXAMPLE.into()))],
+        "text" => vec![Action::Open(OpenAction::Script(example().into()))],
         "empty" => vec![Action::Open(OpenAction::Blank)],
         "trace" => vec![open(Dialog::Trace)],
         "help" => vec![open(Dialog::Help)],
