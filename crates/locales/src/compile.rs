@@ -9,8 +9,34 @@ use crate::{key::key, plural};
 
 /// Parses a `.po` file, which may start with a byte order mark.
 pub fn parse(po: &str) -> Result<Catalog, String> {
-    let text = po.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let text = po.trim_start_matches('\u{feff}').lines();
+    let text = String::from_iter(text.flat_map(|line| [line.trim(), "\n"]));
+    // The parser would silently drop a character from such a line, or the whole line.
+    if let Some((number, line)) = (1..).zip(text.lines()).find(|it| !is_well_formed(it.1)) {
+        return Err(format!(
+            "line {number} must be a comment, or a text in quotation marks with \\\" for each one inside: {line}"
+        ));
+    }
     polib::po_file::parse_from_reader(text.as_bytes()).map_err(|error| error.to_string())
+}
+
+fn is_well_formed(line: &str) -> bool {
+    let Some((keyword, text)) = line.split_once('"').filter(|_| !line.starts_with('#')) else {
+        return line.is_empty() || line.starts_with('#');
+    };
+    let unescaped = text.replace("\\\\", "").replace("\\\"", "");
+    let keywords = [
+        "",
+        "msgctxt ",
+        "msgid ",
+        "msgid_plural ",
+        "msgstr ",
+        "msgstr[] ",
+    ];
+    keywords.contains(&&*keyword.replace(|it: char| it.is_ascii_digit(), ""))
+        && unescaped
+            .strip_suffix('"')
+            .is_some_and(|inner| !inner.contains('"'))
 }
 
 /// Compiles a catalog. Missing and fuzzy translations are left out, so that those messages stay in English.
@@ -25,7 +51,7 @@ pub fn compile(tag: &str, po: &str) -> Result<String, String> {
         char::from_digit(form as u32, 10)
     };
     let plural_forms = Option::<String>::from_iter((0..200).map(digit));
-    let plural_forms = plural_forms.ok_or("the header Plural-Forms is invalid")?;
+    let plural_forms = plural_forms.ok_or("the header Plural-Forms needs a formula that gives each n a form below nplurals, as in \"nplurals=2; plural=n != 1;\"")?;
     let (mut keys, mut lines, mut errors) = (String::new(), String::new(), Vec::new());
     let mut known = BTreeMap::new();
     for message in catalog.messages() {
@@ -41,7 +67,7 @@ pub fn compile(tag: &str, po: &str) -> Result<String, String> {
         }
         if message.is_plural() && forms.len() != rules.nplurals {
             errors.push(format!(
-                "the translation of {id:?} needs {} plural forms",
+                "the translation of {id:?} needs {} plural forms, as the header Plural-Forms says",
                 rules.nplurals
             ));
         }
@@ -80,25 +106,22 @@ fn placeholders(text: &str) -> BTreeSet<&str> {
 /// Checks that a translation has its message's placeholders. A plural form may spell out the count.
 fn check(message: &dyn MessageView, translation: &str) -> Result<(), String> {
     let id = message.msgid_plural().unwrap_or(message.msgid());
+    let wrong = |fault: String| Err(format!("{translation:?}, a translation of {id:?}, {fault}"));
     let (wanted, found) = (
         &placeholders(id) | &placeholders(message.msgid()),
         placeholders(translation),
     );
     if let Some(name) = found.difference(&wanted).next() {
-        return Err(format!(
-            "the translation of {id:?} has the unknown placeholder {{{name}}}"
-        ));
+        return wrong(format!("has the unknown placeholder {{{name}}}"));
     }
     if translation.matches('{').count() != translation.matches('}').count() {
-        return Err(format!("the translation of {id:?} has an unmatched brace"));
+        return wrong("has an unmatched brace".into());
     }
     match wanted
         .difference(&found)
         .find(|&&name| message.is_singular() || name != "count")
     {
-        Some(name) => Err(format!(
-            "the translation of {id:?} lacks the placeholder {{{name}}}"
-        )),
+        Some(name) => wrong(format!("lacks the placeholder {{{name}}}")),
         None => Ok(()),
     }
 }
@@ -122,6 +145,22 @@ mod tests {
             "msgid \"a\"\nmsgstr \"\"\n\n#, fuzzy\nmsgid \"b\"\nmsgstr \"{x}\"\n\nmsgid \"c\"\nmsgstr \"<b>\\nd\"\n",
         );
         assert_eq!(Vec::from_iter(text.unwrap().lines().skip(3)), ["<b> d"]);
+    }
+
+    #[test]
+    fn a_malformed_line_is_an_error() {
+        for line in [
+            "msgstr \"Los",
+            "msgstr \"中",
+            "msgstr \"a\"b\"",
+            "msgstr \"a\\\"",
+            "msgstr Los",
+            "mgsstr \"a\"",
+        ] {
+            let error = compiled(&format!("msgid \"Play\"\n{line}\n")).unwrap_err();
+            assert!(error.starts_with("line 5 "), "{error}");
+        }
+        assert!(compiled("msgid \"Play\"\n  msgstr \"\\\"a\\\\\" \n").is_ok());
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! Collects the messages from the repository's Rust, JavaScript, front page and built-in scenarios.
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -35,7 +36,12 @@ pub fn templates(root: &Path) -> Outcome<[Catalog; 2]> {
     };
     let [mut main, mut scenarios] = [metadata.clone(), metadata].map(Catalog::new);
     let mut paths = vec![root.join("index.html")];
-    for folder in [SCENARIOS, "crates", "src", "www"] {
+    add_files(&root.join(SCENARIOS), &mut paths)?;
+    // Translators get the scenarios in the order of the course.
+    let course = fs::read_to_string(root.join(format!("{SCENARIOS}.rs")))?;
+    paths[1..]
+        .sort_by_key(|path| course.find(&format!("{:?}", path.file_stem().unwrap_or_default())));
+    for folder in ["crates", "src", "www"] {
         add_files(&root.join(folder), &mut paths)?;
     }
     for path in paths {
@@ -66,6 +72,17 @@ pub fn templates(root: &Path) -> Outcome<[Catalog; 2]> {
             }
             _ => {}
         }
+    }
+    let mut ids = BTreeSet::new();
+    if let Some(twice) = main
+        .messages()
+        .find(|it| !ids.insert((it.msgctxt(), it.msgid())))
+    {
+        return Err(format!(
+            "{:?} has different plurals, which gettext forbids; give one a context",
+            twice.msgid()
+        )
+        .into());
     }
     Ok([main, scenarios])
 }
@@ -117,6 +134,16 @@ impl Collector<'_> {
         }
         let mut message = entry(context, id, plural, vec![String::new(); 2]);
         *message.source_mut() = self.file.into();
+        *message.extracted_comments_mut() = match id {
+            "translator-credits" => {
+                "Shown beside the language switch: who translated this, and whether it is reviewed."
+            }
+            _ if id.contains("{1}") => {
+                "A number stands for a link, button or text, which has its own message below."
+            }
+            _ => "",
+        }
+        .into();
         self.catalog.append_or_update(message);
     }
 

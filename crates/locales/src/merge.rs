@@ -44,14 +44,19 @@ pub fn merge(template: &Catalog, old: &Catalog) -> Catalog {
         };
         let known = same.or_else(similar);
         let mut forms = known.map(translations).unwrap_or_default();
-        forms.resize(
-            if wanted.is_plural() {
-                old.metadata.plural_rules.nplurals
-            } else {
-                1
-            },
-            String::new(),
+        // A form beyond the header's number stays, because the header may be what is wrong.
+        forms.truncate(
+            forms
+                .iter()
+                .rposition(|it| !it.is_empty())
+                .map_or(0, |last| last + 1),
         );
+        let count = if wanted.is_plural() {
+            old.metadata.plural_rules.nplurals
+        } else {
+            1
+        };
+        forms.resize(forms.len().max(count), String::new());
         let mut message = translated(wanted, forms);
         if let Some(known) = known {
             *message.translator_comments_mut() = known.translator_comments().into();
@@ -100,6 +105,7 @@ fn translated(message: &dyn MessageView, forms: Vec<String>) -> Message {
         forms,
     );
     *copy.source_mut() = message.source().into();
+    *copy.extracted_comments_mut() = message.extracted_comments().into();
     copy
 }
 

@@ -232,7 +232,7 @@ fn voted(look: &Look, voters: Phrase, count: usize, ballot: Ballot) -> Phrase {
     match ballot.is_none() {
         true => tp!("{voters} voted for it" | "{voters} voted for it"),
         false => tp!(
-            "{voters} voted in {ballot}" | "{voters} voted in {ballot}",
+            "a quorum" @ "{voters} voted in {ballot}" | "{voters} voted in {ballot}",
             ballot = look.names.ballot(ballot)
         ),
     }
