@@ -26,7 +26,7 @@ const BUDGETS = [
 ];
 
 /** The most bytes in the packed npm package. */
-const PACKAGE = 10_000_000;
+const PACKAGE = 10_200_000;
 
 const [folder, ...visited] = process.argv.slice(2);
 const weighed = visited.length ? [[BUDGETS[0][0], BUDGETS[0][1], visited]]

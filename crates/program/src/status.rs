@@ -1,7 +1,7 @@
 //! The result of the optional `status()` function of a user's program, as `harness/status.js` reports it for one
 //! server, and the set of replicated log slots that a server has committed. Slots count from 1.
 
-use std::collections::BTreeSet;
+use litemap::LiteMap;
 
 use paxos_view::view::hues::HUES;
 use serde::Deserialize;
@@ -62,25 +62,25 @@ pub struct Slots {
     /// The set contains every slot up to and including this one.
     pub prefix: u32,
     /// The members after the first gap.
-    later: BTreeSet<u32>,
+    later: LiteMap<u32, ()>,
 }
 
 impl Slots {
     pub fn insert(&mut self, slot: u32) {
         if slot > self.prefix {
-            self.later.insert(slot);
+            self.later.insert(slot, ());
         }
-        while self.later.remove(&(self.prefix + 1)) {
+        while self.later.remove(&(self.prefix + 1)).is_some() {
             self.prefix += 1;
         }
     }
 
     pub fn contains(&self, slot: u32) -> bool {
-        slot <= self.prefix || self.later.contains(&slot)
+        slot <= self.prefix || self.later.contains_key(&slot)
     }
 
     pub fn last(&self) -> u32 {
-        self.later.last().copied().unwrap_or(self.prefix)
+        self.later.last().map_or(self.prefix, |it| *it.0)
     }
 }
 

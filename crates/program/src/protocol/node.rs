@@ -2,13 +2,14 @@
 //! stays in the engine, so the node holds only what is drawn, and an entry of the program's history (the tree of all
 //! steps taken so far) that identifies this state.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::{Client, ClientStep, Request};
 use serde_json::json;
+
+use litemap::LiteMap;
 
 use super::message::{Exchange, Message};
 use super::step::{Cause, Step};
@@ -64,7 +65,7 @@ pub struct Node {
     /// Whether the process's own steps advance its clock, as in manual delivery.
     pub(super) moves_clock: bool,
     /// For a client, its state and the texts of its unanswered commands.
-    pub(super) client: Option<(Client, BTreeMap<Value, Arc<str>>)>,
+    pub(super) client: Option<(Client, LiteMap<Value, Arc<str>>)>,
 }
 
 impl Node {
@@ -88,7 +89,7 @@ impl Node {
             due: start.and_then(|(_, it)| it.due),
             clock: 0,
             moves_clock: false,
-            client: start.is_none().then(|| (Client::new(id), BTreeMap::new())),
+            client: start.is_none().then(|| (Client::new(id), LiteMap::new())),
         }
     }
 

@@ -1,6 +1,6 @@
 //! Makes file names and user text safe for other tools.
 
-use std::collections::BTreeSet;
+use litemap::LiteMap;
 
 use crate::scenario::Played;
 use crate::simulation::shorten;
@@ -66,13 +66,15 @@ pub fn visible(text: &str) -> String {
 
 /// Makes names unique by appending a number to repeated ones. The order is unchanged.
 pub fn unique(names: impl Iterator<Item = String>) -> Vec<String> {
-    let mut taken = BTreeSet::new();
+    let mut taken = LiteMap::new_vec();
     let mut unique = |name: String| {
         // Distinct names can become equal when the characters that a format forbids are replaced.
         let numbered = (2..).map(|number| format!("{name}_{number}"));
         let mut free = std::iter::once(name.clone()).chain(numbered);
-        let free = free.find(|name| !taken.contains(name)).unwrap_or_default();
-        taken.insert(free.clone());
+        let free = free
+            .find(|name| !taken.contains_key(name))
+            .unwrap_or_default();
+        taken.insert(free.clone(), ());
         free
     };
     names.map(&mut unique).collect()

@@ -5,8 +5,9 @@
 //! are pixels, and the `w` and `h` of an [`Area`] are half sizes. A *card* is a box that lists a process's state, and a
 //! run's *cursor* is the position that is shown.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
+
+use litemap::LiteMap;
 
 use crate::export::markup::markup;
 use crate::history::Run;
@@ -155,7 +156,7 @@ pub struct Stage<'a, P: Described> {
     /// The latest scene.
     shown: Option<(Layout, Scene)>,
     /// The cached markup of each item, with the drawing that it was generated from.
-    markup_cache: BTreeMap<Part, (Rc<Element>, String)>,
+    markup_cache: LiteMap<Part, (Rc<Element>, String)>,
 }
 
 /// Returns the number of columns in the table of a run at its cursor, or `None` if it shows no table. The author
@@ -229,7 +230,7 @@ impl<'a, P: Described> Stage<'a, P> {
             least_font_size: if size.is_figure { 11.0 } else { 12.0 },
             scenes: scene::Stage::default(),
             shown: None,
-            markup_cache: BTreeMap::new(),
+            markup_cache: LiteMap::new(),
         }
     }
 

@@ -2,7 +2,7 @@
 //! right of its cause even if messages take no time. A *stroke* is a message's line, and a *mark* is the symbol for an
 //! event such as a crash.
 
-use std::collections::BTreeMap;
+use litemap::LiteMap;
 
 use crate::base::ProcessId;
 use crate::simulation::{Envelope, Event, Fact, MessageId};
@@ -30,7 +30,7 @@ impl Moments {
     #[inline(never)]
     pub fn of<P: Described>(events: &[Event<P>], diagram: &Diagram<P>, processes: usize) -> Self {
         let mut moments = Self::default();
-        let mut open: BTreeMap<MessageId, usize> = BTreeMap::new();
+        let mut open: LiteMap<MessageId, usize> = LiteMap::new();
         let mut steps = Steps {
             of_process: vec![Moment::default(); processes],
             latest: Moment::default(),
@@ -68,7 +68,7 @@ impl Moments {
             }
         }
         // These messages are still in flight or held at the end of the run.
-        for index in open.into_values() {
+        for &index in open.values() {
             let stroke = &diagram.strokes()[index];
             let (start, last) = &mut moments.strokes[index];
             let step = match stroke.end == start.at {

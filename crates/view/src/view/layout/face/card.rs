@@ -11,7 +11,7 @@ use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form};
 use crate::view::geometry::Point;
-use crate::view::letters::{bold_width, fitting, phrase_width, width};
+use crate::view::letters::{bold_width, fitting, is_wide, phrase_width, width};
 use crate::view::node::{self, Field, Node};
 
 use super::label::{LABEL_FONT_SIZE, fitting_label, label_width, shortened_label};
@@ -19,6 +19,8 @@ use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
 /// The minimum gap between a slot's label and its value.
 const LABEL_GAP: f64 = 3.0;
+/// The half height below which two lines barely fit in a slot.
+const LOW_SLOT: f64 = 12.5;
 /// The width of the arrow from a proposer's own value to the value that it has adopted instead.
 const ARROW_WIDTH: f64 = 15.0;
 
@@ -415,6 +417,20 @@ impl Writer {
             }
         }
         let value = Phrase(field.texts[0].0[..1].into()).to_string();
+        // Wide characters are also too tall for two lines in a low slot, so there the name gives way.
+        if area.h < LOW_SLOT && format!("{above}{value}").contains(is_wide) {
+            let ballot = field
+                .texts
+                .last()
+                .map(|text| Phrase(text.0[1..].into()))
+                .unwrap_or_default();
+            let value = self.fitting(&value, room - 6.0 - phrase_width(&ballot, self.font_size));
+            let (at, line) = (
+                baseline(area, self.font_size, 0.0, 0.0),
+                phrase![Token::Value(value)].and(ballot),
+            );
+            return self.text(at, Anchor::Middle, self.font_size, "says", line);
+        }
         let below = phrase![Token::Value(self.fitting(&value, room - 2.0))];
         self.stack(area, "label", above, below);
     }
@@ -444,7 +460,7 @@ impl Writer {
 
     /// Centers two lines in a slot. The upper one has the CSS class `kind`.
     fn stack(&mut self, area: Area, kind: &'static str, above: Phrase, below: Phrase) {
-        let (size, apart) = (self.font_size, if area.h < 12.5 { 6.1 } else { 7.0 });
+        let (size, apart) = (self.font_size, if area.h < LOW_SLOT { 6.1 } else { 7.0 });
         let line = |dy| baseline(area, size, 0.0, dy);
         self.text(line(-apart), Anchor::Middle, LABEL_FONT_SIZE, kind, above);
         self.text(line(apart), Anchor::Middle, size, "says", below);
