@@ -17,7 +17,20 @@ pub fn parse(po: &str) -> Result<Catalog, String> {
             "line {number} must be a comment, or a text in quotation marks with \\\" for each one inside: {line}"
         ));
     }
-    polib::po_file::parse_from_reader(text.as_bytes()).map_err(|error| error.to_string())
+    let catalog =
+        polib::po_file::parse_from_reader(text.as_bytes()).map_err(|error| error.to_string())?;
+    // The parser would also keep only the last of two entries for one message. One `msgid` is the header's.
+    match text
+        .lines()
+        .filter(|line| line.starts_with("msgid "))
+        .count()
+        > catalog.count() + 1
+    {
+        true => {
+            Err("a message has two entries, or two entries have no blank line between them".into())
+        }
+        false => Ok(catalog),
+    }
 }
 
 fn is_well_formed(line: &str) -> bool {
@@ -67,8 +80,8 @@ pub fn compile(tag: &str, po: &str) -> Result<String, String> {
         }
         if message.is_plural() && forms.len() != rules.nplurals {
             errors.push(format!(
-                "the translation of {id:?} needs {} plural forms, as the header Plural-Forms says",
-                rules.nplurals
+                "the header Plural-Forms says {} plural forms, but the translation of {id:?} has {}; correct one of them",
+                rules.nplurals, forms.len()
             ));
         }
         errors.extend(forms.iter().filter_map(|form| check(message, form).err()));
@@ -164,6 +177,16 @@ mod tests {
     }
 
     #[test]
+    fn a_second_entry_for_a_message_is_an_error() {
+        let entry = "msgid \"Play\"\nmsgstr \"Los\"\n\n";
+        assert!(
+            compiled(&entry.repeat(2))
+                .unwrap_err()
+                .contains("two entries")
+        );
+    }
+
+    #[test]
     fn a_wrong_placeholder_is_an_error() {
         for (translation, error) in [
             ("{wer}", "unknown placeholder {wer}"),
@@ -176,11 +199,7 @@ mod tests {
             assert!(result.unwrap_err().contains(error), "{translation}");
         }
         let votes = "msgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"eine Stimme\"\n";
-        assert!(
-            compiled(votes)
-                .unwrap_err()
-                .contains("needs 2 plural forms")
-        );
+        assert!(compiled(votes).unwrap_err().contains("says 2 plural forms"));
         assert!(compiled(&format!("{votes}msgstr[1] \"{{count}} Stimmen\"\n")).is_ok());
     }
 }

@@ -46,10 +46,6 @@ fn compile_all(folder: &Path) -> Outcome {
 
 #[cfg(feature = "extract")]
 fn update(root: &Path, new_tags: &[&str]) -> Outcome {
-    use paxos_locales::merge::{merge, parse};
-    use polib::catalog::Catalog;
-    use polib::po_file::write_to_file;
-
     let is_part = |part: &str| {
         (2..=8).contains(&part.len()) && part.bytes().all(|it| it.is_ascii_alphanumeric())
     };
@@ -69,32 +65,58 @@ fn update(root: &Path, new_tags: &[&str]) -> Outcome {
     let tags = std::collections::BTreeSet::from_iter(tags);
     let folder = root.join("crates/locales/po");
     for (domain, template) in DOMAINS.iter().zip(paxos_locales::extract::templates(root)?) {
-        write_to_file(&template, &folder.join(format!("{domain}.pot")))?;
+        polib::po_file::write_to_file(&template, &folder.join(format!("{domain}.pot")))?;
         for &tag in &tags {
-            let (name, path) = (
-                format!("crates/locales/po/{tag}/{domain}.po"),
-                folder.join(tag).join(format!("{domain}.po")),
-            );
-            let in_file = |error| format!("{name}: {error}");
-            let mut catalog = match path.exists() {
-                true => merge(
-                    &template,
-                    &parse(&fs::read_to_string(&path)?).map_err(in_file)?,
-                ),
-                false => merge(&template, &Catalog::new(template.metadata.clone())),
-            };
-            catalog.metadata.language = tag.into();
+            let name = format!("crates/locales/po/{tag}/{domain}.po");
             fs::create_dir_all(folder.join(tag))?;
-            write_to_file(&catalog, &path)?;
-            let compiled = compile(tag, &fs::read_to_string(&path)?).map_err(in_file)?;
+            let report = update_catalog(&root.join(&name), tag, &template);
             println!(
-                "{name}: {} of {} messages are translated",
-                compiled.lines().count() - 3,
-                catalog.count()
+                "{name}: {}",
+                report.map_err(|error| format!("{name}: {error}"))?
             );
         }
     }
     Ok(())
+}
+
+/// Updates or creates one catalog, and says how complete it is.
+#[cfg(feature = "extract")]
+fn update_catalog(
+    path: &Path,
+    tag: &str,
+    template: &polib::catalog::Catalog,
+) -> Result<String, Box<dyn Error>> {
+    use paxos_locales::merge::{merge, obsolete, parse};
+
+    let (before, old) = match path.exists() {
+        true => (fs::read_to_string(path)?, None),
+        false => (
+            String::new(),
+            Some(polib::catalog::Catalog::new(template.metadata.clone())),
+        ),
+    };
+    let old = old.map_or_else(|| parse(&before), Ok)?;
+    let (mut catalog, dropped) = (merge(template, &old), obsolete(template, &old));
+    catalog.metadata.language = tag.into();
+    polib::po_file::write_to_file(&catalog, path)?;
+    // The library neither reads nor writes obsolete entries.
+    let kept = before.lines().filter(|line| line.starts_with("#~"));
+    let text = fs::read_to_string(path)?
+        + &String::from_iter(kept.flat_map(|line| [line, "\n"]))
+        + &dropped.concat();
+    fs::write(path, &text)?;
+    let translated = compile(tag, &text)?.lines().count() - 3;
+    let mut report = format!(
+        "{translated} of {} messages are translated",
+        catalog.count()
+    );
+    if !dropped.is_empty() {
+        report += &format!(
+            "; {} whose English text has changed or is gone now end the file, after #~",
+            dropped.len()
+        );
+    }
+    Ok(report)
 }
 
 #[cfg(feature = "extract")]

@@ -18,13 +18,35 @@ fn find<'a>(catalog: &'a Catalog, message: &dyn MessageView) -> Option<&'a dyn M
     )
 }
 
+/// Returns the translated messages that the template does not have.
+fn stale<'a>(template: &Catalog, old: &'a Catalog) -> Vec<&'a dyn MessageView> {
+    let has_text = |message| translations(message).iter().any(|it| !it.is_empty());
+    old.messages()
+        .filter(|&it| has_text(it) && find(template, it).is_none())
+        .collect()
+}
+
+/// Returns the translations that [`merge`] drops, as gettext's obsolete entries, so that no work is lost.
+pub fn obsolete(template: &Catalog, old: &Catalog) -> Vec<String> {
+    let entry = |message: &dyn MessageView| {
+        let quoted = |text: &str| serde_json::Value::from(text);
+        let context = message
+            .msgctxt()
+            .map(|it| format!("#~ msgctxt {}\n", quoted(it)))
+            .unwrap_or_default();
+        let (id, text) = (
+            quoted(message.msgid()),
+            quoted(&translations(message).join(" | ")),
+        );
+        format!("{context}#~ msgid {id}\n#~ msgstr {text}\n\n")
+    };
+    stale(template, old).into_iter().map(entry).collect()
+}
+
 /// Returns the template's messages with the translations in `old`. A reworded message keeps its translation, but as a
 /// fuzzy one, which is not shown until a translator has checked it.
 pub fn merge(template: &Catalog, old: &Catalog) -> Catalog {
-    let stale = Vec::from_iter(
-        old.messages()
-            .filter(|it| it.is_translated() && find(template, *it).is_none()),
-    );
+    let stale = stale(template, old);
     let mut merged = Catalog::new(old.metadata.clone());
     merged.preheader.clone_from(&old.preheader);
     for wanted in template.messages() {
@@ -130,6 +152,8 @@ mod tests {
             &catalog(&[["A is down.", ""], ["Play", ""], ["Share", ""]]),
             &old,
         );
+        let dropped = obsolete(&merged, &old);
+        assert_eq!(dropped[1], "#~ msgid \"Gone\"\n#~ msgstr \"Weg\"\n\n");
         let entries = Vec::from_iter(
             merged
                 .messages()
