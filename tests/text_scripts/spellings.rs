@@ -195,7 +195,8 @@ fn what_an_editor_adds_makes_no_difference() {
         [". ", ") ", "、", ": ", "."].map(|end| marked(&|number| format!("{number}{end}"))),
     );
     scripts.extend(
-        ["=>", "—>", "-&gt;", "⟶", "->>", "➡️", "－＞"].map(|arrow| CLEAN.replace("->", arrow)),
+        ["=>", "—>", "-&gt;", "⟶", "->>", "➡️", "－＞", "-》"]
+            .map(|arrow| CLEAN.replace("->", arrow)),
     );
     scripts.extend([
         CLEAN.replace('é', "e\u{301}").replacen('ë', "e\u{308}", 1),

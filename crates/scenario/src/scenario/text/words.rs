@@ -95,7 +95,7 @@ fn after_arrow(text: &str) -> Option<&str> {
             .strip_prefix(['-', '–', '—', '−', '－', '='])
             .unwrap_or(tip);
     }
-    let after_tip = [">>", ">", "＞", "&gt;"]
+    let after_tip = [">>", ">", "＞", "》", "&gt;"]
         .iter()
         .find_map(|it| tip.strip_prefix(it));
     let after_sign = text.strip_prefix(['→', '⟶', '⇒', '⟹', '⇢', '↦', '➔', '➜', '➝', '➞', '➡']);
