@@ -22,12 +22,16 @@ export function setCatalog(/** @type {string} */ text) {
  * @param {Record<string, string | number>} [values] What replaces each `{name}`.
  */
 export function t(source, values = {}) {
-  return (translations.get(key(source)) ?? source).replace(/\{(\w+)\}/g, (whole, name) => String(values[name] ?? whole));
+  return (translations.get(key(source)) ?? source).replace(/\{(\w+)\}/g, (whole, name) =>
+    String(values[name] ?? whole),
+  );
 }
 
 /** Like `t`, but returns the parts of the message, so that a placeholder can be an element. */
 export function parts(/** @type {string} */ source, /** @type {Record<string, Node | string>} */ values) {
-  return t(source).split(/\{(\w+)\}/).map((part, index) => (index % 2 ? values[part] : part));
+  return t(source)
+    .split(/\{(\w+)\}/)
+    .map((part, index) => (index % 2 ? values[part] : part));
 }
 
 /** Marks a text that `t` or `parts` gets later. */

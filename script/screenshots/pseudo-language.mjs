@@ -37,17 +37,25 @@ function problems() {
   const texts = [textOf(document.body), document.title.replace('Paxos Playground', '')];
   for (const element of document.body.querySelectorAll('*')) {
     if (element.closest(VERBATIM)) continue;
-    texts.push(...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''));
+    texts.push(
+      ...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''),
+    );
     const { overflowX, textOverflow } = getComputedStyle(element);
     // The header hides a summary that has no room, and a legend may be only for screen readers.
-    const isCut = ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis' && !element.matches('.summary, legend');
-    if (isCut && element.clientWidth > 2 && element.scrollWidth > element.clientWidth + 2 && element.textContent?.includes('⟦'))
+    const isCut =
+      ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis' && !element.matches('.summary, legend');
+    if (
+      isCut &&
+      element.clientWidth > 2 &&
+      element.scrollWidth > element.clientWidth + 2 &&
+      element.textContent?.includes('⟦')
+    )
       found.push(`cut off: <${element.localName} class="${element.className}">`);
   }
   if (document.documentElement.scrollWidth > document.documentElement.clientWidth) found.push('the page is too wide');
   for (let text of texts) {
     // A long text may end in an ellipsis before its closing bracket.
-    for (let before; before !== text; ) [before, text] = [text, text.replace(/⟦[^⟦⟧]*⟧/g, '·')];
+    for (let before; before !== text;) [before, text] = [text, text.replace(/⟦[^⟦⟧]*⟧/g, '·')];
     const lines = text.replace(/⟦.*…/g, '·').split('\n');
     found.push(...lines.filter(line => ENGLISH.test(line)).map(line => `not translatable: ${line.trim()}`));
   }
@@ -56,11 +64,13 @@ function problems() {
 
 /** Runs in the page, and returns the center of the control that a fraction from 0 to 1 picks among the reachable ones. */
 function pick(/** @type {number} */ fraction) {
-  const points = [...document.querySelectorAll('button, summary, label, [data-process], [data-flight]')].flatMap(control => {
-    const { x, y, width, height } = control.getBoundingClientRect();
-    const point = { x: x + width / 2, y: y + height / 2 };
-    return width && control.contains(document.elementFromPoint(point.x, point.y)) ? [point] : [];
-  });
+  const points = [...document.querySelectorAll('button, summary, label, [data-process], [data-flight]')].flatMap(
+    control => {
+      const { x, y, width, height } = control.getBoundingClientRect();
+      const point = { x: x + width / 2, y: y + height / 2 };
+      return width && control.contains(document.elementFromPoint(point.x, point.y)) ? [point] : [];
+    },
+  );
   return points[Math.floor(fraction * points.length)];
 }
 

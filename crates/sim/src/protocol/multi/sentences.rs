@@ -290,6 +290,7 @@ impl Sentences<'_> {
         }
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, me: Token, step: &AcceptorStep) -> Phrase {
         let with_report = |event: Phrase, votes: &[SlotVote]| match votes {
             [] => tp!("{event}. It has no votes in the requested slots"),

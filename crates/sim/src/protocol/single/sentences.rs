@@ -62,6 +62,7 @@ impl Sentences<'_> {
         self.names.ballot(ballot)
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn proposer(&self, process: ProcessId, step: &ProposerStep) -> Phrase {
         let me = self.names.process(process);
         match *step {
@@ -291,6 +292,7 @@ impl Sentences<'_> {
         }
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, process: ProcessId, step: &AcceptorStep) -> Phrase {
         let me = self.names.process(process);
         match *step {

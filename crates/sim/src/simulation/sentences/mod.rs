@@ -22,6 +22,7 @@ pub use names::{Names, shorten_value};
 
 impl<P: Protocol> Names<'_, P> {
     /// Describes an event in a sentence.
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of event")]
     pub fn fact(&self, fact: &Fact<P>) -> Phrase {
         match fact {
             Fact::Sent(it) => {

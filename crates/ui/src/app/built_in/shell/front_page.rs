@@ -40,7 +40,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
         "build" => vec![Action::Open(OpenAction::Sandbox)],
         "live" => vec![Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos))],
         "servers" => vec![Action::Open(OpenAction::Servers)],
-        "text" => vec![Action::Open(OpenAction::Script(example().into()))],
+        "text" => vec![Action::Open(OpenAction::Script(example()))],
         "empty" => vec![Action::Open(OpenAction::Blank)],
         "trace" => vec![open(Dialog::Trace)],
         "help" => vec![open(Dialog::Help)],

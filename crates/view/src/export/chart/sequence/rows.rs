@@ -134,13 +134,11 @@ impl<'a, P: Described> Builder<'a, P> {
             Fact::Sent(envelope) => {
                 let has_violation = self.has_violation;
                 let sender = self.process(envelope.from);
+                let rows = sender.rows;
                 if has_violation {
-                    sender.open = sender.rows;
+                    sender.open = rows;
                 }
-                let departure = Departure {
-                    event: index,
-                    rows: sender.rows,
-                };
+                let departure = Departure { event: index, rows };
                 self.depart(envelope.id, departure);
             }
             Fact::Duplicated { envelope, of, .. } => self.depart(envelope.id, self.departure(*of)),
@@ -178,8 +176,8 @@ impl<'a, P: Described> Builder<'a, P> {
             Fact::Crashed {
                 process, stored, ..
             } => {
-                let text = source.crash(*process, stored);
                 self.process(*process).crash = Some(index);
+                let text = source.crash(*process, stored);
                 self.remark(index, *process, text, Tone::Plain, Own::Crash);
             }
             Fact::Restarted { process, .. } => {
