@@ -87,7 +87,7 @@ async fn play_counterexample(page: &Page) {
 }
 
 async fn wait_for_violation_in_figure(page: &Page) {
-    let figure = "return document.querySelector('paxos-figure')?.shadowRoot?.textContent ?? ''";
+    let figure = "return document.querySelector('paxos-figure')?.dataset.drawing ?? ''";
     page.wait_until("the figure names the violation", async |page| {
         page.eval::<String>(figure)
             .await

@@ -22,8 +22,14 @@ fn switching_keeps_the_moment_and_is_remembered() {
                 .iter()
                 .any(|file| file.contains("playground.txt"))
         );
-        page.step().await;
-        page.step().await;
+        page.go_to_step(2).await;
+        page.wait_until("the second step is shown", async |page| {
+            page.eval(
+                "return document.documentElement.matches('[data-beat=\"1\"][data-playing=false]')",
+            )
+            .await
+        })
+        .await;
         let time = page.time().await;
         page.eval::<()>(
             "const select = document.querySelector('.menu [name=language]');
