@@ -52,7 +52,15 @@ function problems() {
     )
       found.push(`cut off: <${element.localName} class="${element.className}">`);
   }
-  if (document.documentElement.scrollWidth > document.documentElement.clientWidth) found.push('the page is too wide');
+  const { scrollWidth, clientWidth } = document.documentElement;
+  if (scrollWidth > clientWidth) {
+    const outside = [...document.querySelectorAll('body *')].find(
+      it => it.getBoundingClientRect().right > clientWidth + 1,
+    );
+    found.push(
+      `the page is too wide: <${outside?.localName} class="${outside?.className}"> in ${outside?.parentElement?.className}`,
+    );
+  }
   for (let text of texts) {
     // A long text may end in an ellipsis before its closing bracket.
     for (let before; before !== text;) [before, text] = [text, text.replace(/⟦[^⟦⟧]*⟧/g, '·')];

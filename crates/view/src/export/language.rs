@@ -1,6 +1,6 @@
 //! What all exports need in order to be in the reader's language.
 
-use crate::base::i18n::{language, translate_in};
+use crate::base::i18n::language;
 use crate::base::t;
 use crate::scenario::Played;
 
@@ -15,10 +15,11 @@ pub fn lang_attribute() -> String {
 }
 
 /// Returns a run's title, which is translated if its scenario is built in.
-pub fn shown_title(played: &Played) -> &str {
+pub fn shown_title(played: &Played) -> String {
     match played.title() {
-        "A run of Paxos" => t!("A run of Paxos"),
-        title => translate_in(&played.scenario().id, title),
+        "A run of Paxos" => t!("A run of Paxos").into(),
+        title if title == played.scenario().title => played.scenario().shown_title(),
+        title => title.into(),
     }
 }
 

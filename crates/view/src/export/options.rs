@@ -137,7 +137,7 @@ pub(super) fn chart_of(
     let (script, stem) = (Script::of_part(view.name(), played), stem_of(played));
     Some(
         script.and_then(|script| {
-            chart_file(&script, target, view, options, shown_title(played), &stem)
+            chart_file(&script, target, view, options, &shown_title(played), &stem)
         }),
     )
 }

@@ -25,7 +25,7 @@ impl<'a> Transcript<'a> {
         Self {
             part: played.shown_part().clone(),
             ..Self::new(
-                shown_title(played),
+                &shown_title(played),
                 played.names(),
                 played.cluster(),
                 played.events(),

@@ -223,7 +223,7 @@ impl Chart {
     /// Returns that chart as an SVG file.
     pub fn picture(played: &Played) -> Option<String> {
         let script = Script::of("svg", played, usize::MAX).ok()?;
-        Some(Self::in_brief(&script, WIDTH)?.svg(shown_title(played)))
+        Some(Self::in_brief(&script, WIDTH)?.svg(&shown_title(played)))
     }
 
     /// Draws a run of a built-in protocol for the page, with what is still to come. The result is JSON.

@@ -90,8 +90,8 @@ impl Figure {
             false => played.authoring().to_json(played.scenario()),
         });
         Ok(Self {
-            title: shown_title(played).to_owned(),
-            drawing: Drawing::of(&script, shown_title(played), scenario.as_deref())?,
+            title: shown_title(played),
+            drawing: Drawing::of(&script, &shown_title(played), scenario.as_deref())?,
             anchor,
             language: language_attributes(),
             note: [script.warning(), note]

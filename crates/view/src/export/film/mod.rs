@@ -91,7 +91,7 @@ impl Film {
                 description.extend([sentence_gap(), says]);
             }
         }
-        Ok(Self::of_script(&script, shown_title(played), description))
+        Ok(Self::of_script(&script, &shown_title(played), description))
     }
 
     /// Animates all recorded events on the current branch of a run. The run may use a custom

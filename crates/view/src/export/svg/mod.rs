@@ -69,7 +69,7 @@ pub fn write(played: &Played) -> String {
         played.names(),
         played.cluster(),
         played.events(),
-        shown_title(played),
+        &shown_title(played),
         &summary,
         played.authoring().shows_table(played.scenario()),
     )
