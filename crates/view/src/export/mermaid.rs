@@ -119,7 +119,7 @@ struct Diagram<'a, P: Described> {
 
 impl<P: Described> Diagram<'_, P> {
     fn heading(&mut self) {
-        let title = safe(&visible(self.played.title));
+        let title = safe(&visible(&self.played.title));
         let _ = writeln!(self.text, "    title {title}");
         let setup = self.played.setup();
         // Declare all participants first. Otherwise Mermaid orders them by their first message.

@@ -12,7 +12,7 @@ use crate::view::gist::Gist;
 
 /// The events of a run, and the cluster at its end.
 pub struct Transcript<'a, P: Described = Any> {
-    pub(super) title: &'a str,
+    pub(super) title: String,
     pub(super) names: Names<'a, P>,
     pub(super) cluster: &'a Cluster<P>,
     pub(super) events: &'a [Event<P>],
@@ -37,14 +37,14 @@ impl<'a> Transcript<'a> {
 impl<'a, P: Described> Transcript<'a, P> {
     /// Creates a transcript that shows the whole run.
     pub fn new(
-        title: &'a str,
+        title: &str,
         names: Names<'a, P>,
         cluster: &'a Cluster<P>,
         events: &'a [Event<P>],
     ) -> Self {
         let part = Millis(0)..=Millis(u64::MAX);
         Self {
-            title,
+            title: title.into(),
             names,
             cluster,
             events,
