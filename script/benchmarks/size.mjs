@@ -21,11 +21,13 @@ const GROUPS = [
   ['the editor, until its first verdict', /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/],
   ['for embedding: embed.js, preview.svg', /^(embed\.js|preview\.svg)$/],
   ['the article', /^paxos-explained\./],
+  ['Chinese', /^(locales\/zh\.playground\.txt|(i18n|front-language)\.js)$/],
+  ['Chinese for the scenarios that are not lessons', /^locales\/zh\.scenarios\.txt$/],
 ];
 
 const folder = process.argv[2];
 for (const [what, files] of GROUPS) {
-  const paths = readdirSync(folder).filter(name => files.test(name)).map(name => join(folder, name));
+  const paths = readdirSync(folder, { recursive: true }).filter(name => files.test(name)).map(name => join(folder, name));
   if (paths.length === 0) throw new Error(`${folder} has no files for: ${what}`);
   const raw = paths.reduce((sum, path) => sum + statSync(path).size, 0);
   const gzip = paths.reduce((sum, path) => sum + execFileSync('gzip', ['-9c', path], { maxBuffer: 1 << 26 }).length, 0);
