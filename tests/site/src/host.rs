@@ -205,7 +205,7 @@ impl Host {
 
     /// Advances the modification time for later changes by one second. HTTP dates have a resolution of one second, and
     /// a test may change a file twice within that time.
-    fn advance_clock(&self) {
+    pub fn advance_clock(&self) {
         self.modified
             .set(self.modified.get() + Duration::from_secs(1));
     }

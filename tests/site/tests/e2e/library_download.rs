@@ -34,6 +34,8 @@ fn a_failed_download_is_reported_and_can_be_retried() {
                 .await
         })
         .await;
+        // With the same date, the host would report the login page as unmodified.
+        host.advance_clock();
         host.write("library.json", &library);
         page.click_button("Close scenarios").await;
         page.open_scenario("Hello", "amnesia").await;
