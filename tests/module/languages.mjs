@@ -74,3 +74,10 @@ test('Hexo uses the site’s language, and renders a post again when that change
   await hooks.before_generate();
   assert.equal(post.content, undefined);
 });
+
+test('JavaScript finds a message under the key that the catalog compiler gave it', async () => {
+  const { setCatalog, t } = await import('./node_modules/paxos-playground/i18n.js');
+  setCatalog(readFileSync('node_modules/paxos-playground/locales/zh.playground.txt', 'utf8'));
+  assert.match(t('Open it in its own page ↗'), /\p{Script=Han}/u);
+  assert.equal(t('Help'), '帮助');
+});

@@ -3,11 +3,15 @@
 
 use std::ops::RangeInclusive;
 
+use crate::base::i18n::translate;
+use crate::base::mark;
 use crate::protocol::AnyMessage;
 use crate::scenario::Authoring;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, is_blank};
 
 use super::{Asked, Expect, Expected, Limit, Narration, PlayError, Scenario, View};
+
+const UNTITLED: &str = mark!("A run of Paxos");
 
 /// A finished run: its scenario, all of its events, and the final state of the cluster.
 #[derive(Clone, Debug)]
@@ -202,6 +206,16 @@ impl Played {
     pub fn title(&self) -> &str {
         let Scenario { title, id, .. } = &self.scenario;
         let named = [title, id].into_iter().find(|name| !is_blank(name));
-        named.map_or("A run of Paxos", |name| name)
+        named.map_or(UNTITLED, |name| name)
+    }
+
+    /// Like [`Played::title`], in the reader's language unless an author wrote it.
+    #[doc(hidden)]
+    pub fn shown_title(&self) -> String {
+        match [&self.scenario.title, &self.scenario.id].map(|name| is_blank(name)) {
+            [false, _] => self.scenario.shown_title(),
+            [true, false] => self.scenario.id.clone(),
+            [true, true] => translate(UNTITLED).into(),
+        }
     }
 }

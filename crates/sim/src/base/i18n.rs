@@ -153,12 +153,17 @@ pub fn list(items: Vec<String>) -> String {
     .to_string()
 }
 
-/// Appends a sentence to a text. Either may be empty. Not every language puts a space between sentences.
+/// Appends a sentence to a text. Either may be empty.
 pub fn add_sentence(text: &mut String, next: &str) {
-    *text = match text.is_empty() || next.is_empty() {
-        true => [text, next].concat(),
-        false => t!("sentences" @ "{text} {next}"),
-    };
+    if !text.is_empty() && !next.is_empty() {
+        *text += &sentence_gap();
+    }
+    *text += next;
+}
+
+/// Returns what separates two sentences. Not every language puts a space there.
+pub fn sentence_gap() -> String {
+    t!("sentences" @ "{text} {next}", text = "", next = "")
 }
 
 /// Joins sentences, and skips empty ones.

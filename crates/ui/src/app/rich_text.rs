@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::base::i18n::fill;
+use crate::base::i18n::{fill, sentence_gap};
 use crate::base::t;
 
 /// Like `t!`, but each argument is `Html`, and so is the result.
@@ -40,5 +40,5 @@ pub fn with_label(label: &str, text: &str) -> String {
 
 /// Adds the language's space between sentences, if it has one, to a sentence that another element continues.
 pub fn with_space(text: &str) -> String {
-    t!("sentences" @ "{text} {next}", next = "")
+    [text, &sentence_gap()].concat()
 }

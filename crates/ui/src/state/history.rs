@@ -51,9 +51,7 @@ impl Page {
                 let deleted = self.session.borrow_mut().run_mut().delete(id);
                 match deleted {
                     Ok(()) => self.pause(),
-                    Err(error) => {
-                        self.notify(t!("Cannot do that: {reason}.", reason = error), true)
-                    }
+                    Err(error) => self.refuse(&error),
                 }
             }
             HistoryAction::ShowRun(run) => {

@@ -29,16 +29,20 @@ thread_local! {
 
 /// Downloads the scenarios, and returns `None` if that fails. Without their translations, they stay in English.
 pub async fn download() -> Option<()> {
-    let text = fetch("./library.json").await?;
+    let window = web_sys::window()?;
+    let scenarios = window.fetch_with_str("./library.json");
     if language() != "en" {
         let url = ["./locales/", language(), ".scenarios.txt"].concat();
-        add_catalog(&fetch(&url).await.unwrap_or_default());
+        add_catalog(
+            &text_of(window.fetch_with_str(&url))
+                .await
+                .unwrap_or_default(),
+        );
     }
-    load_library(text).then_some(())
+    load_library(text_of(scenarios).await?).then_some(())
 }
 
-async fn fetch(url: &str) -> Option<String> {
-    let request = web_sys::window()?.fetch_with_str(url);
+async fn text_of(request: Promise) -> Option<String> {
     let timeout = Promise::new(&mut |_, reject: Function| {
         Timeout::new(PATIENCE, move || drop(reject.call0(&JsValue::NULL))).forget();
     });

@@ -73,7 +73,7 @@ impl Page {
         };
         let manual_run = match manual_run {
             Ok(manual_run) => manual_run,
-            Err(why) => return self.notify(t!("Cannot do that: {reason}.", reason = why), true),
+            Err(why) => return self.refuse(&why),
         };
         let what = t!("Manual delivery is on");
         if fresh {

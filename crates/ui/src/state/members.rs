@@ -262,7 +262,7 @@ impl Page {
         }
         drop(run);
         if let Err(error) = joined {
-            self.notify(t!("Cannot do that: {reason}.", reason = error), true);
+            self.refuse(&error);
         } else if roles.acceptor && was_at_rest && !self.is_manual() {
             self.time.mode = Mode::Playing;
         }

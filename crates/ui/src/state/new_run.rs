@@ -179,7 +179,7 @@ impl Page {
         let table = (edit.is_some() && self.offers_ballots()).then(|| self.shows_ballots());
         let begun = self.put_run(Arc::new(scenario), keep);
         if let Err(error) = begun {
-            self.notify(t!("Cannot do that: {reason}.", reason = error), true);
+            self.refuse(&error);
             return false;
         }
         self.set_authoring(Authoring {

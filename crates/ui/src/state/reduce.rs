@@ -310,6 +310,11 @@ impl Page {
         }
     }
 
+    /// Shows why an action is not possible.
+    pub(super) fn refuse(&mut self, reason: &dyn std::fmt::Display) {
+        self.notify(crate::base::t!("Cannot do that: {reason}."), true);
+    }
+
     /// Shows a notice.
     pub(super) fn notify(&mut self, text: String, is_error: bool) {
         // Show each text only once.

@@ -2,7 +2,6 @@
 
 use crate::base::i18n::language;
 use crate::base::t;
-use crate::scenario::Played;
 
 use super::markup::escape;
 
@@ -12,20 +11,6 @@ pub fn lang_attribute() -> String {
         "en" => String::new(),
         tag => format!(" lang=\"{}\"", escape(tag)),
     }
-}
-
-/// Returns a run's title, which is translated if its scenario is built in.
-pub fn shown_title(played: &Played) -> String {
-    match played.title() {
-        "A run of Paxos" => t!("A run of Paxos").into(),
-        title if title == played.scenario().title => played.scenario().shown_title(),
-        title => title.into(),
-    }
-}
-
-/// Returns what separates two sentences. Unlike `add_sentence`, joining with it takes linear time, for a long run.
-pub fn sentence_gap() -> String {
-    t!("sentences" @ "{text} {next}", text = "", next = "")
 }
 
 /// Returns whether a text has the punctuation that ends a sentence.

@@ -1,6 +1,5 @@
 //! Everything that `paxos export --as` accepts, with its options, for the command line and the JavaScript module.
 
-use crate::export::language::shown_title;
 use crate::history::Run;
 use crate::scenario::fields::quoted;
 use crate::scenario::{Played, View};
@@ -135,11 +134,9 @@ pub(super) fn chart_of(
 ) -> Option<Result<ExportFile, ExportError>> {
     let view = target.chart(played.authoring().chosen_view())?;
     let (script, stem) = (Script::of_part(view.name(), played), stem_of(played));
-    Some(
-        script.and_then(|script| {
-            chart_file(&script, target, view, options, &shown_title(played), &stem)
-        }),
-    )
+    Some(script.and_then(|script| {
+        chart_file(&script, target, view, options, &played.shown_title(), &stem)
+    }))
 }
 
 /// Exports the run of a user's program as a chart, if that is what the target and the run's view ask for.

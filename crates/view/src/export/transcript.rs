@@ -3,7 +3,6 @@
 use std::ops::RangeInclusive;
 
 use crate::base::Phrase;
-use crate::export::language::shown_title;
 use crate::protocol::Any;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
@@ -25,7 +24,7 @@ impl<'a> Transcript<'a> {
         Self {
             part: played.shown_part().clone(),
             ..Self::new(
-                &shown_title(played),
+                &played.shown_title(),
                 played.names(),
                 played.cluster(),
                 played.events(),

@@ -130,45 +130,74 @@ pub(super) fn late_reports(events: &[Event]) -> ProcessSet {
 }
 
 /// What several processes can do alike, in one sentence.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(PartialEq)]
 enum Deed {
-    Promise,
-    ReportVote,
-    ReportVotes,
-    Vote,
-    Reject,
-    IgnorePrepare,
+    Promise {
+        ballot: String,
+    },
+    Report {
+        votes: Vec<String>,
+    },
+    Vote {
+        votes: String,
+    },
+    Reject {
+        ballot: String,
+        promised: String,
+    },
+    IgnorePrepare {
+        ballot: String,
+    },
     Ignore,
-    ReceiveTwice,
-    ReceiveDuplicate,
-    ReceiveDelayed,
+    Receive {
+        arrival: Arrival,
+        message: String,
+        senders: String,
+    },
+}
+
+/// What is remarkable about a message's arrival.
+#[derive(PartialEq)]
+enum Arrival {
+    Twice,
+    Duplicate,
+    Delayed,
 }
 
 impl Deed {
-    /// Says that `count` processes do this. `details` fill the sentence's other placeholders, in order.
-    fn sentence(self, who: &Phrase, count: u16, details: &[String; 2]) -> String {
-        let ([ballot, promised], [votes, _], [message, senders]) = (details, details, details);
+    /// Says that `count` processes do this.
+    fn sentence(&self, who: &Phrase, count: u16) -> String {
         match self {
-            Self::Promise => t!("{who} promises {ballot}." | "{who} promise {ballot}."),
-            Self::ReportVote => t!(
-                "{who} reports a vote for {vote}." | "{who} report a vote for {vote}.",
-                vote = votes
-            ),
-            Self::ReportVotes => {
-                t!("{who} reports votes for {votes}." | "{who} report votes for {votes}.")
+            Self::Promise { ballot } => t!("{who} promises {ballot}." | "{who} promise {ballot}."),
+            Self::Report { votes } => match &votes[..] {
+                [vote] => {
+                    t!("{who} reports a vote for {vote}." | "{who} report a vote for {vote}.")
+                }
+                _ => t!(
+                    "{who} reports votes for {votes}." | "{who} report votes for {votes}.",
+                    votes = listed(votes.clone())
+                ),
+            },
+            Self::Vote { votes } => t!("{who} votes for {votes}." | "{who} vote for {votes}."),
+            Self::Reject { ballot, promised } => {
+                t!("{who} rejects {ballot}, having promised {promised}."
+                    | "{who} reject {ballot}, having promised {promised}.")
             }
-            Self::Vote => t!("{who} votes for {votes}." | "{who} vote for {votes}."),
-            Self::Reject => t!("{who} rejects {ballot}, having promised {promised}."
-                | "{who} reject {ballot}, having promised {promised}."),
-            Self::IgnorePrepare => t!("{who} ignores a second Prepare for {ballot}."
+            Self::IgnorePrepare { ballot } => t!("{who} ignores a second Prepare for {ballot}."
                 | "{who} ignore a second Prepare for {ballot}."),
             Self::Ignore => t!("{who} ignores the message." | "{who} ignore the message."),
-            Self::ReceiveTwice => t!("{who} receives the {message} from {senders} twice."
-                | "{who} receive the {message} from {senders} twice."),
-            Self::ReceiveDuplicate => t!("{who} receives a duplicate {message} from {senders}."
-                | "{who} receive a duplicate {message} from {senders}."),
-            Self::ReceiveDelayed => t!("{who} receives a delayed {message} from {senders}."
-                | "{who} receive a delayed {message} from {senders}."),
+            Self::Receive {
+                arrival,
+                message,
+                senders,
+            } => match arrival {
+                Arrival::Twice => t!("{who} receives the {message} from {senders} twice."
+                    | "{who} receive the {message} from {senders} twice."),
+                Arrival::Duplicate => t!("{who} receives a duplicate {message} from {senders}."
+                    | "{who} receive a duplicate {message} from {senders}."),
+                Arrival::Delayed => t!("{who} receives a delayed {message} from {senders}."
+                    | "{who} receive a delayed {message} from {senders}."),
+            },
         }
     }
 }
@@ -177,8 +206,8 @@ struct Caption<'a> {
     names: &'a Names<'a>,
     /// Whether the line itself names replies, whose arrival is then the news.
     are_replies: bool,
-    /// What processes did alike, with its details, and the processes.
-    deeds: Vec<((Deed, [String; 2]), ProcessSet)>,
+    /// What processes did alike, and the processes.
+    deeds: Vec<(Deed, ProcessSet)>,
     /// The votes in slots that each acceptor casts.
     votes: Vec<(ProcessId, Vec<Placed>)>,
     /// How far a proposer got. Only the last such sentence is still true.
@@ -231,15 +260,13 @@ impl Caption<'_> {
             let value = |(slot, vote): &Placed| {
                 in_slot(format!("“{}”", names.value_text(vote.value)), *slot)
             };
-            self.did(
-                process,
-                Deed::Vote,
-                listed(votes.iter().map(value).collect()),
-            );
+            let votes = listed(votes.iter().map(value).collect());
+            self.did(process, Deed::Vote { votes });
         }
-        let deeds = self.deeds.iter().map(|((deed, details), processes)| {
-            deed.sentence(&names.list(processes), processes.len(), details)
-        });
+        let deeds = self
+            .deeds
+            .iter()
+            .map(|(deed, processes)| deed.sentence(&names.list(processes), processes.len()));
         let mut all = Vec::from_iter(deeds.chain([self.progress]));
         if let Some((leader, plan)) = self.plan {
             let (name, actions) = (names.name(leader), listed(plan));
@@ -271,8 +298,8 @@ impl Caption<'_> {
         sentences(all)
     }
 
-    fn did(&mut self, process: ProcessId, deed: Deed, detail: String) {
-        entry(&mut self.deeds, (deed, [detail, String::new()])).insert(process);
+    fn did(&mut self, process: ProcessId, deed: Deed) {
+        entry(&mut self.deeds, deed).insert(process);
     }
 
     /// Says which duplicates and delayed replies each process receives.
@@ -287,17 +314,24 @@ impl Caption<'_> {
             }
         }
         for ((receiver, kind), (senders, arrives)) in arrivals {
-            let deed = match arrives {
-                [true, true] => Deed::ReceiveTwice,
-                [false, _] => Deed::ReceiveDuplicate,
-                _ if self.are_replies => Deed::ReceiveDelayed,
+            let arrival = match arrives {
+                [true, true] => Arrival::Twice,
+                [false, _] => Arrival::Duplicate,
+                _ if self.are_replies => Arrival::Delayed,
                 _ => continue,
             };
-            let details = [
+            let (message, senders) = (
                 self.names.kind_title(kind),
                 self.names.list(&senders).to_string(),
-            ];
-            entry(&mut self.deeds, (deed, details)).insert(receiver);
+            );
+            self.did(
+                receiver,
+                Deed::Receive {
+                    arrival,
+                    message,
+                    senders,
+                },
+            );
         }
     }
 
@@ -396,18 +430,28 @@ impl Caption<'_> {
         let names = self.names;
         match act {
             Act::Promised(ballot, votes) => {
-                self.did(process, Deed::Promise, named(names, ballot));
+                self.did(
+                    process,
+                    Deed::Promise {
+                        ballot: named(names, ballot),
+                    },
+                );
                 if !votes.is_empty() {
-                    let deed = if votes.len() == 1 {
-                        Deed::ReportVote
-                    } else {
-                        Deed::ReportVotes
-                    };
                     let votes = votes.into_iter().map(|vote| vote_text(names, vote));
-                    self.did(process, deed, listed(votes.collect()));
+                    self.did(
+                        process,
+                        Deed::Report {
+                            votes: votes.collect(),
+                        },
+                    );
                 }
             }
-            Act::Voted(vote @ (None, _)) => self.did(process, Deed::Vote, vote_text(names, vote)),
+            Act::Voted(vote @ (None, _)) => self.did(
+                process,
+                Deed::Vote {
+                    votes: vote_text(names, vote),
+                },
+            ),
             Act::Voted(vote) => {
                 let votes = entry(&mut self.votes, process);
                 if !votes.contains(&vote) {
@@ -415,13 +459,16 @@ impl Caption<'_> {
                 }
             }
             Act::Rejected(ballot, promised) => {
-                let details = [named(names, ballot), names.ballot_text(promised)];
-                entry(&mut self.deeds, (Deed::Reject, details)).insert(process);
+                let (ballot, promised) = (named(names, ballot), names.ballot_text(promised));
+                self.did(process, Deed::Reject { ballot, promised });
             }
-            Act::AlreadyPromised(ballot) => {
-                self.did(process, Deed::IgnorePrepare, named(names, ballot))
-            }
-            Act::Silent => self.did(process, Deed::Ignore, String::new()),
+            Act::AlreadyPromised(ballot) => self.did(
+                process,
+                Deed::IgnorePrepare {
+                    ballot: named(names, ballot),
+                },
+            ),
+            Act::Silent => self.did(process, Deed::Ignore),
             Act::Learned => drop(self.learners.insert(process)),
             Act::Proposed(Some(slot), value, reason) => {
                 let action = leader_action(&names.value_text(value), slot, reason);

@@ -197,9 +197,7 @@ impl Page {
             Loaded::Paired(Ok(runs), at, plays) => self.show_pair(*runs, at, plays),
             Loaded::Scenario(Err(why), _)
             | Loaded::Compared(Err(why))
-            | Loaded::Paired(Err(why), ..) => {
-                self.notify(format!("Cannot do that: {}.", why.cause), true)
-            }
+            | Loaded::Paired(Err(why), ..) => self.refuse(&why.cause),
         }
         self.forget_forecast();
         // An embed checks only on request, because one article may embed many programs.

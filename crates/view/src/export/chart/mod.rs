@@ -15,6 +15,7 @@ use std::fmt::Write as _;
 use std::ops::RangeInclusive;
 
 use crate::base::i18n::full_stop;
+use crate::base::i18n::sentence_gap;
 use crate::base::t;
 use crate::history::Run;
 use crate::scenario::json::{list, quote};
@@ -24,7 +25,7 @@ use crate::view::geometry::px;
 
 use super::film::Script;
 use super::format::ExportError;
-use super::language::{ends_sentence, lang_attribute, sentence_gap, shown_title};
+use super::language::{ends_sentence, lang_attribute};
 use super::markup::{escape, markup};
 use super::names::{one_line, visible};
 use lanes::Lanes;
@@ -223,7 +224,7 @@ impl Chart {
     /// Returns that chart as an SVG file.
     pub fn picture(played: &Played) -> Option<String> {
         let script = Script::of("svg", played, usize::MAX).ok()?;
-        Some(Self::in_brief(&script, WIDTH)?.svg(&shown_title(played)))
+        Some(Self::in_brief(&script, WIDTH)?.svg(&played.shown_title()))
     }
 
     /// Draws a run of a built-in protocol for the page, with what is still to come. The result is JSON.

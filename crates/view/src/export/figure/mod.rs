@@ -27,7 +27,7 @@ use crate::view::description::Described;
 
 use super::film::Script;
 use super::format::{ExportError, ExportFile};
-use super::language::{lang_attribute, shown_title};
+use super::language::lang_attribute;
 use super::names::stem_of;
 use drawing::Drawing;
 use escaping::{attribute, data_url, text};
@@ -90,8 +90,8 @@ impl Figure {
             false => played.authoring().to_json(played.scenario()),
         });
         Ok(Self {
-            title: shown_title(played),
-            drawing: Drawing::of(&script, &shown_title(played), scenario.as_deref())?,
+            title: played.shown_title(),
+            drawing: Drawing::of(&script, &played.shown_title(), scenario.as_deref())?,
             anchor,
             language: language_attributes(),
             note: [script.warning(), note]

@@ -25,6 +25,7 @@ use std::fmt::Write as _;
 
 pub use script::is_animation_decided;
 
+use crate::base::i18n::sentence_gap;
 use crate::base::i18n::translate;
 use crate::base::{hundredths, mark};
 use crate::history::{Caption, Run};
@@ -33,7 +34,7 @@ use crate::simulation::visible;
 use crate::view::description::Described;
 
 use super::format::ExportError;
-use super::language::{lang_attribute, sentence_gap, shown_title};
+use super::language::lang_attribute;
 use super::markup::escape;
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
@@ -91,7 +92,7 @@ impl Film {
                 description.extend([sentence_gap(), says]);
             }
         }
-        Ok(Self::of_script(&script, &shown_title(played), description))
+        Ok(Self::of_script(&script, &played.shown_title(), description))
     }
 
     /// Animates all recorded events on the current branch of a run. The run may use a custom

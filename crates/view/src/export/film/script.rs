@@ -6,9 +6,10 @@
 
 use std::sync::Arc;
 
+use crate::base::i18n::sentence_gap;
 use crate::base::{shorten, t};
 use crate::export::format::ExportError;
-use crate::export::language::{ends_sentence, sentence_gap};
+use crate::export::language::ends_sentence;
 use crate::export::names::put;
 use crate::history::{Caption, Position, Run, Stops, is_fault};
 use crate::protocol::Any;

@@ -11,6 +11,7 @@ mod moments;
 mod style;
 mod wrap;
 
+use crate::base::i18n::sentence_gap;
 use crate::base::i18n::translate;
 use crate::base::{shorten_name, t};
 use crate::history::Run;
@@ -26,7 +27,7 @@ use crate::view::letters::{columns, fitting, width};
 use crate::view::time_scale::TimeScale;
 
 use super::film::{TABLE, TABLE_DARK, broken_rules, final_table};
-use super::language::{lang_attribute, sentence_gap, shown_title};
+use super::language::lang_attribute;
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
@@ -69,7 +70,7 @@ pub fn write(played: &Played) -> String {
         played.names(),
         played.cluster(),
         played.events(),
-        &shown_title(played),
+        &played.shown_title(),
         &summary,
         played.authoring().shows_table(played.scenario()),
     )

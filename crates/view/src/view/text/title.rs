@@ -3,6 +3,7 @@
 
 use crate::base::t;
 use crate::history::{Branch, Session};
+use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::description::Described;
 
@@ -12,13 +13,18 @@ pub fn of_branch(branch: &Branch) -> String {
     branch.name().map_or_else(number, String::from)
 }
 
+/// Returns a scenario's title in the reader's language, or a default if it has none.
+#[doc(hidden)]
+pub fn of_scenario(scenario: &Scenario) -> String {
+    match scenario.title.is_empty() {
+        true => t!("Your own cluster").into(),
+        false => scenario.shown_title(),
+    }
+}
+
 /// Returns the document's title: the shown scenario, and the run's number if there are several.
 pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
-    let title = session.run().scenario().shown_title();
-    let title = match &*title {
-        "" => t!("Your own cluster"),
-        title => title,
-    };
+    let title = of_scenario(session.run().scenario());
     match session.runs().len() {
         1 => t!("{title} – Paxos Playground"),
         _ => t!(
@@ -47,7 +53,7 @@ pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, Strin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{Scenario, built_in, first};
+    use crate::scenario::{built_in, first};
 
     #[test]
     fn a_title_says_which_scenario_and_which_run_of_several() {

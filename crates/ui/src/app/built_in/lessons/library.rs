@@ -7,7 +7,7 @@ use crate::app::browser::dom::lowercase;
 use crate::app::rich_text::th;
 use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::widgets::buttons::{edit_notes, plain_button, press};
-use crate::base::i18n::{translate, translate_in};
+use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
 use crate::scenario::text::example;
@@ -25,20 +25,13 @@ use crate::app::state::{
 };
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
+use crate::view::title::of_scenario as title;
 
 /// Draws the library and its button, which shows the title of the open scenario.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let label = shown_title(page, session.run());
     button(page, dispatch, label.into())
-}
-
-/// Returns a scenario's title, or a default if it has none.
-fn title(scenario: &Scenario) -> String {
-    match scenario.title.is_empty() {
-        true => t!("Your own cluster").into(),
-        false => scenario.shown_title(),
-    }
 }
 
 /// Returns the title to show for a run. In quiz mode it is the lesson's question, because the title may give away the
@@ -329,7 +322,7 @@ fn starting_points(dispatch: &Dispatch) -> Html {
         <div class="actions">
             { start(t!("Start with a blank canvas"), OpenAction::Blank) }
             { start(t!("Five servers, S1 to S5"), OpenAction::Servers) }
-            { start(t!("Write a run as text"), OpenAction::Script(example().into())) }
+            { start(t!("Write a run as text"), OpenAction::Script(example())) }
         </div>
     }
 }
@@ -363,8 +356,7 @@ fn meets(scenario: &Scenario, group: &str, query: &str) -> bool {
             COURSE
                 .iter()
                 .filter(|lesson| lesson.id == scenario.id)
-                .flat_map(|lesson| [lesson.question, lesson.seen])
-                .map(|text| translate_in(&scenario.id, text)),
+                .flat_map(|lesson| [lesson.shown_question(), lesson.shown_takeaway()]),
         )
         .map(str::to_owned)
         .chain(notes);

@@ -175,7 +175,7 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
-            { th!("sentences" @ "{text} {next}") }
+            { text }{ with_space("") }{ next }
         </p>
     }
 }
