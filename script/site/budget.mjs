@@ -20,13 +20,13 @@ const BUDGETS = [
   ['the JavaScript engine, loaded with a program', 300_000, /^(quickjs\.wasm|program-engine\.js)$/],
   ['the code editor with the engine', 500_000, /^(code\.(js|css)|code-worker\.js|quickjs\.wasm)$/],
   ['the editor, until its first verdict', 1_780_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/],
-  ['the embed script and preview', 8_500, /^(embed\.js|preview\.svg)$/],
+  ['the embed script and preview', 8_000, /^(embed\.js|preview\.svg)$/],
   ['the article', 20_000, /^paxos-explained\./],
   ['the Multi-Paxos article', 8_000, /^paxos-log\./],
 ];
 
 /** The most bytes in the packed npm package. */
-const PACKAGE = 10_200_000;
+const PACKAGE = 10_000_000;
 
 const [folder, ...visited] = process.argv.slice(2);
 const weighed = visited.length ? [[BUDGETS[0][0], BUDGETS[0][1], visited]]

@@ -57,6 +57,7 @@ function made(name, text) {
   if (name === 'sw.js') return worker(text);
   // It shows people how it is done.
   if (name === 'example.html') return null;
+  if (name === 'embed.js') return smaller(text.replace(/(?<=const STYLE = `)[^`]+/, css => smaller(css, { loader: 'css' }).trim()));
   if (name.endsWith('.html')) return page(text);
   if (name.endsWith('.js') && !MODULE.test(name)) return smaller(text);
   return null;
