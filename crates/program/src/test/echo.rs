@@ -6,7 +6,7 @@
 
 use paxos_sim::base::ProcessId;
 
-use super::world::{Message, World};
+use super::world::World;
 
 const MAX_REPLIES: usize = 8;
 
@@ -19,9 +19,6 @@ pub fn echoes(world: &World, process: ProcessId, turn: usize, asked: usize) -> V
             .iter()
             .any(|request| request.name.route.0 == process && request.kind == kind)
     };
-    let is_same = |one: &Message, other: &Message| {
-        one.name.route == other.name.route && one.args == other.args
-    };
     let mut replies: Vec<usize> = Vec::new();
     for (index, reply) in messages[..turn].iter().enumerate().rev() {
         // Only the first result of a `call` has any effect.
@@ -30,9 +27,7 @@ pub fn echoes(world: &World, process: ProcessId, turn: usize, asked: usize) -> V
             && reply.name.route.1 == process
             && reply.answers.is_some_and(is_asked)
             && !is_spent
-            && !replies
-                .iter()
-                .any(|&other| is_same(&messages[other], reply))
+            && !replies.iter().any(|&other| messages[other].is_like(reply))
         {
             replies.push(index);
         }

@@ -35,6 +35,10 @@ pub fn take_turns<'w>(
     let restarts = setting.random.pick(&[0, 0, 0, 0, 60]);
     // Whether leaders bring a majority up to date before they get commands.
     let synchronizes = setting.random.percent(20);
+    // A read may bypass the log, and then makes no logs diverge.
+    if setting.random.percent(75) {
+        setting.workload.set_reads(0);
+    }
     let mut reigns = Reigns::new(world, setting);
     let (mut leaders, mut chased, mut successor) = ([None; 2], None, None);
     match reigns.setting.random.below(20) {

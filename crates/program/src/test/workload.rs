@@ -77,6 +77,20 @@ impl Workload {
         self.left = commands.saturating_sub(self.commands.len() as u32);
     }
 
+    /// Sets the chance of a read, in percent.
+    pub fn set_reads(&mut self, reads: u8) {
+        self.reads = reads;
+    }
+
+    /// Returns the commands so far, if they may be sent again.
+    pub fn resendable(&self) -> Vec<Arc<str>> {
+        self.commands
+            .iter()
+            .filter(|_| self.resends)
+            .cloned()
+            .collect()
+    }
+
     pub fn is_exhausted(&self) -> bool {
         self.left == 0
     }

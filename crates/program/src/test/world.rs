@@ -89,6 +89,13 @@ pub struct Message {
     pub deliveries: u32,
 }
 
+impl Message {
+    /// Returns whether both messages have the same route and contents.
+    pub fn is_like(&self, other: &Self) -> bool {
+        self.name.route == other.name.route && self.args == other.args
+    }
+}
+
 #[derive(Clone, Default)]
 pub struct Process {
     /// The time at which the process's earliest timer is due.
@@ -124,6 +131,8 @@ pub struct World<'a> {
     pub activity: Activity,
     /// Whether the latest step was the first to learn a value, to commit a slot or to answer a command.
     pub has_decided: bool,
+    /// The number of such steps. A fact such as the leader of a term is not a decision.
+    pub decisions: u64,
     /// The number of steps so far, where a step that executes much JavaScript counts as several.
     pub cost: u64,
     spare_work: u64,
@@ -166,6 +175,7 @@ impl<'a> World<'a> {
             leader: None,
             activity: Activity::default(),
             has_decided: false,
+            decisions: 0,
             cost,
             spare_work: 0,
         })
@@ -478,6 +488,7 @@ impl<'a> World<'a> {
             self.slots += commits;
         }
         self.has_decided = learned + replies > 0 || commits > 0 && has_slot;
+        self.decisions += u64::from(self.has_decided);
         if commits + replies > 0 {
             activity.leader_changes +=
                 u64::from(self.leader.replace(id).is_some_and(|it| it != id));

@@ -96,6 +96,8 @@ impl<'a, 'w> Reigns<'a, 'w> {
             self.campaign = first..self.world.messages.len();
             if let Some(won) = self.flow(first, voters, Some(leader), None)? {
                 self.attempts.get_or_insert(2 * attempt);
+                // A pre-vote alone tells a former leader nothing.
+                self.campaign.end = won.max(self.campaign.end);
                 return Ok(Some(won));
             }
         }
@@ -177,12 +179,10 @@ impl<'a, 'w> Reigns<'a, 'w> {
         group: Group,
         abstainer: Option<ProcessId>,
     ) -> Result<(), ProgramError> {
-        let before = self.world.activity.decisions();
+        let before = self.world.decisions;
         self.flow(won, group, None, abstainer)?;
         for _ in 0..self.heartbeats {
-            if self.may_continue()
-                && self.world.activity.decisions() == before
-                && group != Group::of([leader])
+            if self.may_continue() && self.world.decisions == before && group != Group::of([leader])
             {
                 self.world.time_out(leader, self.setting.tempo)?;
                 self.flow(won, group, None, abstainer)?;
@@ -206,8 +206,7 @@ impl<'a, 'w> Reigns<'a, 'w> {
         candidate: Option<ProcessId>,
         abstainer: Option<ProcessId>,
     ) -> Result<Option<usize>, ProgramError> {
-        let (mut next, mut phases, decisions) =
-            (first, Vec::new(), self.world.activity.decisions());
+        let (mut next, mut phases, decisions) = (first, Vec::new(), self.world.decisions);
         for _ in 0..DELIVERIES * self.world.processes.len() {
             let is_inside = |&index: &usize| {
                 let message = &self.world.messages[index];
@@ -230,7 +229,15 @@ impl<'a, 'w> Reigns<'a, 'w> {
             );
             next = message + 1;
             self.deliver(message)?;
-            // After a reply, a leader's short timer may correct a follower, but is often just its heartbeat.
+            // After a reply, a leader's short timer may correct a follower, but is often just its heartbeat. It is so
+            // for certain if the follower has only repeated itself.
+            let (earlier, reply) = (
+                &self.world.messages[first..message],
+                &self.world.messages[message],
+            );
+            let is_news = !earlier
+                .iter()
+                .any(|other| other.deliveries > 0 && other.is_like(reply));
             let is_last = self.world.messages[next..]
                 .iter()
                 .all(|message| !group.has(message.name.route.1));
@@ -238,22 +245,31 @@ impl<'a, 'w> Reigns<'a, 'w> {
                 && (!is_reply
                     || Some(to) == candidate
                     || is_last
-                        && self.world.activity.decisions() == decisions
+                        && is_news
+                        && self.world.decisions == decisions
                         && self.setting.random.percent(60))
             {
                 self.world.follow_up(to, self.setting.tempo)?;
             }
-            let request = self.world.messages[sent..]
+            let mut requests = self.world.messages[sent..]
                 .iter()
-                .find(|message| message.answers.is_none());
-            phases.extend(
-                request
-                    .filter(|_| {
-                        Some(to) == candidate
-                            && (phases.is_empty() || self.world.activity.decisions() == decisions)
-                    })
-                    .map(|request| (sent, request.kind)),
-            );
+                .filter(|message| message.answers.is_none());
+            let is_phase =
+                Some(to) == candidate && (phases.is_empty() || self.world.decisions == decisions);
+            match requests
+                .next()
+                .filter(|_| is_phase)
+                .map(|request| request.kind)
+            {
+                // The same request again is a heartbeat, so the election is over.
+                Some(kind)
+                    if self.phases.is_none()
+                        && phases.last().is_some_and(|&(_, last)| last == kind) =>
+                {
+                    break;
+                }
+                kind => phases.extend(kind.map(|kind| (sent, kind))),
+            }
         }
         let Some(&(won, kind)) = phases.last() else {
             return Ok(None);

@@ -5,6 +5,7 @@ use paxos_sim::base::ProcessId;
 use super::leadership::Reigns;
 use crate::error::ProgramError;
 use crate::test::group::Group;
+use crate::test::world::Action;
 
 /// The most commands by which a leader runs ahead.
 const MAX_BACKLOG: usize = 12;
@@ -39,22 +40,22 @@ impl Reigns<'_, '_> {
             random.below(half)
         };
         let reached = self.with_others(leader, others, Group::default());
-        let before = self.world.activity.decisions();
+        let before = self.world.decisions;
         let holders = Group::of(reached.iter().filter(|&server| Some(server) != abstainer));
         self.replicate(leader, won, reached, abstainer)?;
         let legitimate = if is_short {
             before
         } else {
-            self.world.activity.decisions()
+            self.world.decisions
         };
         self.echo(leader, turn, won)?;
-        Ok((self.world.activity.decisions() > legitimate).then_some(
-            if self.setting.random.percent(50) {
+        Ok(
+            (self.world.decisions > legitimate).then_some(if self.setting.random.percent(50) {
                 holders
             } else {
                 reached
-            },
-        ))
+            }),
+        )
     }
 
     /// Lets a leader run far ahead of its followers before their replies arrive. If it commits then, it is chased.
@@ -66,12 +67,12 @@ impl Reigns<'_, '_> {
     ) -> Result<Option<Group>, ProgramError> {
         let [early, late] = [4, MAX_BACKLOG].map(|most| 1 + self.setting.random.below(most));
         self.command(leader, early)?;
-        let (sent, before) = (self.world.messages.len(), self.world.activity.decisions());
+        let (sent, before) = (self.world.messages.len(), self.world.decisions);
         self.command(leader, late)?;
         let replies = self.world.messages.len();
         self.deliver_held(won..sent, voters)?;
         self.deliver_held(replies..self.world.messages.len(), Group::of([leader]))?;
-        Ok((self.world.activity.decisions() > before).then(|| Group::of([leader])))
+        Ok((self.world.decisions > before).then(|| Group::of([leader])))
     }
 
     /// Mixes a burst of commands with deliveries in any order. After a decision, each follower gets one old message of
@@ -210,8 +211,11 @@ impl Reigns<'_, '_> {
             .try_for_each(|(leader, won, voters)| self.replicate(leader, won, voters, None))
     }
 
-    /// Replaces a leader without its knowledge. It then gets commands, before and after all its old messages arrive.
+    /// Replaces a leader without its knowledge. It then gets commands, before and after all its old inputs arrive again:
+    /// clients' retries, and then messages. An old reply may thus meet a later request.
     pub fn zombie(&mut self) -> Result<(), ProgramError> {
+        let reads = self.setting.random.pick(&[30, 60]);
+        self.setting.workload.set_reads(reads);
         let [old, new, ref rest @ ..] = self.shuffled(Group::default())[..] else {
             return Ok(());
         };
@@ -236,15 +240,28 @@ impl Reigns<'_, '_> {
         for &voter in rest {
             self.restart(voter, 50)?;
         }
-        let turn = self.world.messages.len();
+        let (turn, retries) = (
+            self.world.messages.len(),
+            self.setting.workload.resendable(),
+        );
         self.serve(new, new_side)?;
+        // Even an isolated server gets its own messages.
+        let (isolated, alone) = (self.world.messages.len(), Group::of([old]));
         self.ask(old)?;
+        self.flow(isolated, alone, None, None)?;
+        for command in retries {
+            if self.may_continue() && self.setting.random.percent(50) {
+                self.world.take(Action::Propose(old, command))?;
+            }
+        }
+        self.flow(isolated, alone, None, None)?;
         for message in 0..turn {
             if self.world.messages[message].name.route.1 == old {
                 self.deliver(message)?;
             }
         }
-        self.ask(old)
+        self.ask(old)?;
+        self.flow(isolated, alone, None, None).map(drop)
     }
 
     /// Elects a leader within a group, and gives each member a command.
