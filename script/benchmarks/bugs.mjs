@@ -10,8 +10,9 @@ import { availableParallelism } from 'node:os';
 import { mutants, TIMER_STYLES } from './planted.mjs';
 
 /** @typedef {{ verdict: string, property: string, steps: number, foundAfter?: number, activity: { steps: number } }} Report */
+/** @typedef {{ name: string, source: string, seed: number, violates?: string }} Case a mutant has no `violates` */
 
-const [SEEDS, SEEDS_PER_STYLE] = [10, 3];
+const SEEDS = 3;
 /** A test without a safety violation uses its whole budget, so those that expect none get less than the default. */
 const [STEPS, FEWER_STEPS, STEPS_PER_MUTANT] = [500_000, 100_000, 30_000];
 
@@ -28,45 +29,68 @@ const test = (source, seed, steps) =>
   });
 
 /**
- * Tests each source with a seed of its own, and prints a row.
- * @param {string} name
- * @param {string[]} sources
- * @param {string} [violates] the expected property, or `nothing`. A mutant has no expectation.
+ * Tests each case, and prints one row for all. A miss or a false alarm is named on standard error.
+ * @param {string} group
+ * @param {Case[]} cases
  */
-async function measure(name, sources, violates) {
-  const isUnsafe = violates !== undefined && violates !== 'nothing' && violates !== 'progress',
-    budget = isUnsafe ? STEPS : violates ? FEWER_STEPS : STEPS_PER_MUTANT,
-    queue = sources.entries();
+async function measure(group, cases) {
+  const queue = cases.values();
   /** @type {Report[]} */
   const found = [];
   const work = async () => {
-    for (const [index, source] of queue) {
-      const report = await test(source, index + 1, budget);
+    for (const { name, source, seed, violates } of queue) {
+      const isUnsafe = violates !== undefined && violates !== 'nothing' && violates !== 'progress';
+      const report = await test(source, seed, isUnsafe ? STEPS : violates ? FEWER_STEPS : STEPS_PER_MUTANT);
       if (violates && !['violated', 'passed'].includes(report.verdict))
-        throw new Error(`${name}, seed ${index + 1}: ${report.verdict}`);
-      if (report.verdict === 'violated' && !(isUnsafe && report.property === 'progress')) found.push(report);
+        throw new Error(`${name}, seed ${seed}: ${report.verdict}`);
+      const isFound = report.verdict === 'violated' && !(isUnsafe && report.property === 'progress');
+      if (isFound) found.push(report);
+      if (violates && isFound === (violates === 'nothing')) console.error(`${name}, seed ${seed}: ${report.verdict}`);
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
   const steps = median(found.map(report => report.foundAfter ?? report.activity.steps)),
     lengths = found.map(report => report.steps);
   console.log(
-    `${name}: found ${found.length} of ${sources.length}, steps ${steps}, length ${median(lengths)}, longest ${Math.max(0, ...lengths)}`,
+    `${group}: found ${found.length} of ${cases.length}, steps ${steps}, length ${median(lengths)}, longest ${Math.max(0, ...lengths)}`,
   );
 }
 
-for (const bug of JSON.parse(read('tests/programs/bugs.json'))) {
-  const source = read(`tests/programs/samples/${bug.file}`).replace(bug.replace, bug.with);
-  await measure(`\`${bug.name}\``, Array(SEEDS).fill(source), bug.violates);
-  // Paxos with `await` has several timers at once.
-  for (const [style, prelude] of bug.file === 'await-paxos.js' ? [] : Object.entries(TIMER_STYLES))
-    await measure(`\`${bug.name}\`, ${style}`, Array(SEEDS_PER_STYLE).fill(`${prelude}\n${source}`), bug.violates);
-}
-for (const [name, violates] of Object.entries(JSON.parse(read('tests/programs/styles.json'))))
+/** @type {(entry: Omit<Case, 'seed'>) => Case[]} */
+const seeded = entry => Array.from({ length: SEEDS }, (_, index) => ({ ...entry, seed: index + 1 }));
+/** @type {(file: string, edits: string[][]) => string} */
+const edited = (file, edits) =>
+  edits.reduce((source, [old, wrong]) => source.replace(old, () => wrong), read(`tests/programs/${file}`));
+
+/** @type {{ name: string, file: string, replace: string, with: string, violates: string }[]} */
+const bugs = JSON.parse(read('tests/programs/bugs.json'));
+const planted = bugs.map(bug => ({ ...bug, source: edited(`samples/${bug.file}`, [[bug.replace, bug.with]]) }));
+await measure('one-line bugs', planted.flatMap(seeded));
+// Paxos with `await` has several timers at once.
+const timed = planted.filter(({ file }) => file !== 'await-paxos.js');
+for (const [style, prelude] of Object.entries(TIMER_STYLES))
   await measure(
-    `\`${name}\`${violates === 'nothing' ? ', correct' : ''}`,
-    Array(SEEDS).fill(read(`tests/programs/styles/${name}.js`)),
-    violates,
+    `the same, ${style}`,
+    timed.map(bug => ({
+      ...bug,
+      source: `${prelude}
+${bug.source}`,
+      seed: 1,
+    })),
   );
-for (const name of ['paxos.js', 'raft.js', 'multi-paxos.js'])
-  await measure(`mutants of \`${name}\``, mutants(read(`examples/programs/${name}`)));
+
+/** @type {{ name: string, file: string, edits?: string[][], violates?: string }[]} */
+const entries = JSON.parse(read('tests/programs/styles.json'));
+const styles = entries.filter(it => it.violates).map(it => ({ ...it, source: edited(it.file, it.edits ?? []) }));
+await measure('bugs in other styles', styles.filter(it => it.violates !== 'nothing').flatMap(seeded));
+await measure(
+  'correct programs',
+  styles.filter(it => it.violates === 'nothing').map(it => ({ ...it, seed: 1 })),
+);
+for (const name of ['paxos.js', 'raft.js', 'multi-paxos.js']) {
+  const sources = mutants(read(`examples/programs/${name}`));
+  await measure(
+    `mutants of \`${name}\``,
+    sources.map((source, index) => ({ name, source, seed: index + 1 })),
+  );
+}

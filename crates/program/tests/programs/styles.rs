@@ -1,13 +1,36 @@
 //! Tests programs in the styles of public implementations: driven by ticks, polling, batching and taking snapshots.
-//! `script/bench bugs` runs all of them with ten seeds.
+//! `script/bench bugs` runs all of them with several seeds.
 
 use paxos_program::TestReport;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{check, sample, test};
 
-fn style(name: &str) -> String {
-    sample(&format!("../styles/{name}.js"))
+/// An entry of `styles.json`: a program, or edits of one.
+#[derive(Deserialize)]
+struct Style {
+    name: String,
+    file: String,
+    #[serde(default)]
+    edits: Vec<[String; 2]>,
+    /// A property, or `nothing`. Without it, a test of its own says what the report must say.
+    violates: Option<String>,
+}
+
+fn styles() -> Vec<Style> {
+    serde_json::from_str(&sample("../styles.json")).unwrap()
+}
+
+pub fn style(name: &str) -> String {
+    let style = styles().into_iter().find(|it| it.name == name).unwrap();
+    style.edits.iter().fold(
+        sample(&format!("../{}", style.file)),
+        |source, [old, new]| {
+            assert_eq!(source.matches(old).count(), 1, "{name}: {old}");
+            source.replace(old, new)
+        },
+    )
 }
 
 fn tested(name: &str, bounds: &Value) -> TestReport {
@@ -56,24 +79,47 @@ fn a_backlog_and_an_interrupted_follower_expose_their_bugs() {
 #[test]
 #[ignore = "slow"]
 fn every_style_gets_its_verdict() {
-    let verdicts: Value = serde_json::from_str(&sample("../styles.json")).unwrap();
-    for (name, violated) in verdicts.as_object().unwrap() {
-        let report = tested(
-            name,
-            &json!({"steps": if violated == "nothing" || violated == "progress" { 100_000 } else { 500_000 }}),
-        );
+    for Style { name, violates, .. } in styles() {
+        let Some(violates) = violates else { continue };
+        let steps = if ["nothing", "progress"].contains(&&*violates) {
+            100_000
+        } else {
+            500_000
+        };
+        let report = tested(&name, &json!({"steps": steps}));
+        let found = if report.verdict == "passed" {
+            "nothing"
+        } else {
+            report.property
+        };
+        assert_eq!(found, violates, "{name}");
+    }
+}
+
+#[test]
+fn every_edit_applies() {
+    for Style {
+        name, file, edits, ..
+    } in styles()
+    {
         assert_eq!(
-            report.verdict,
-            if violated == "nothing" {
-                "passed"
-            } else {
-                "violated"
-            },
+            style(&name) == sample(&format!("../{file}")),
+            edits.is_empty(),
             "{name}"
         );
+    }
+}
+
+#[test]
+fn a_pre_vote_and_a_fact_about_the_leader_hide_no_bug() {
+    for (name, property) in [
+        ("reducer-keeps-match", "agreement"),
+        ("reducer-reuses-token", "linearizability"),
+    ] {
+        let report = tested(name, &json!({"property": property}));
         assert_eq!(
-            report.property == "progress",
-            violated == "progress",
+            (report.verdict, report.property),
+            ("violated", property),
             "{name}"
         );
     }
