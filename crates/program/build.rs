@@ -4,7 +4,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The modules, in the order in which they are evaluated.
-const MODULES: [&str; 24] = [
+const MODULES: [&str; 26] = [
     "budget",
     "step",
     "meter",
@@ -13,6 +13,7 @@ const MODULES: [&str; 24] = [
     "promises",
     "scopes",
     "instrument",
+    "tracing",
     "spelling",
     "compile",
     "snapshot",
@@ -23,6 +24,7 @@ const MODULES: [&str; 24] = [
     "instance",
     "live",
     "order",
+    "changes",
     "variables",
     "status",
     "cluster",

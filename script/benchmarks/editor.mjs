@@ -68,7 +68,10 @@ const MEASURE = `${HELPERS}
     meter.spent = 0;
     for (const end = performance.now() + 8000; performance.now() < end; meter.spent = 0) {
       await new Promise(frame);
-      frames.push(meter.spent);
+      // Only frames with messages in flight during a check count. Both end soon, so start them again.
+      if (find('svg.stage [data-flight]') && find('[data-verdict=checking]')) frames.push(meter.spent);
+      else if (!find('[data-verdict=checking]')) find('.result input').click();
+      else if (find('.controls .primary[aria-label=Play]')) play();
     }
     done({ verdicts, frames });
   })();`;
@@ -186,6 +189,7 @@ const chaos = (/** @type {number} */ minute) => `${HELPERS}
   })();`;
 
 function print(/** @type {string} */ what, /** @type {number[]} */ times) {
+  if (times.length === 0) throw new Error(`nothing was measured for: ${what}`);
   times.sort((a, b) => a - b);
   const [median, p95, longest] = [0.5, 0.95, 1].map(share => times[Math.round(share * (times.length - 1))].toFixed(1));
   console.log(`${what}: median ${median}, p95 ${p95}, longest ${longest} ms`);

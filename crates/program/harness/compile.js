@@ -6,6 +6,7 @@ import { instrument } from './instrument.js';
 import { evaluate, isGlobal, whyUnavailable } from './realm.js';
 import { resolve } from './scopes.js';
 import { Words } from './spelling.js';
+import { tracingHooks } from './tracing.js';
 
 /**
  * @typedef {import('./scopes.js').Binding} Binding
@@ -225,6 +226,7 @@ export function compile(source) {
     mentionsValues ||= namesValue(node);
     countsServers ||= node.object?.name === 'servers' && node.property?.name === 'length';
     if (cause) unstorable ??= { cause, line: node.loc.start.line };
+    return [];
   });
   checkNames(names);
   const find = (/** @type {string[]} */ ...wanted) => free.find(({ node }) => wanted.includes(node.name))?.node;
@@ -252,14 +254,20 @@ export function compile(source) {
     name === entry || name.startsWith('receive') ? `case ${index}: return ${name};` : '',
   );
   const parameters = [...RESERVED, ...PROVIDED].filter(name => name !== 'disk');
-  /** @type {(hooks: object, usage: object, reached: (boolean | number)[], contract: object, disk: object) => Scope} */
-  const run = evaluate(
-    `"use strict"; (function (__paxos, __paxosUsage, __paxosReached, { ${parameters} }, disk) { { ${hoisted.join('')} ${text}
+  /** @type {(code: string) => (hooks: object, usage: object, reached: (boolean | number)[], contract: object, disk: object) => Scope} */
+  const load = code =>
+    evaluate(
+      `"use strict"; (function (__paxos, __paxosUsage, __paxosReached, { ${parameters} }, disk) { { ${hoisted.join('')} ${code}
     ; return { all: () => [${list(bindings)}], get: () => [${list(variables)}], handler: __paxosIndex => { switch (__paxosIndex) { ${cases.join('')} } },
       set: __paxosValues => { ${assignments.join('')} }, setSender: __paxosSender => { sender = __paxosSender; } }; } })`,
-  );
+    );
+  /** @type {ReturnType<typeof load> | undefined} */
+  let traced;
   return {
-    run,
+    run: load(text),
+    /** Returns the equivalent of `run` for detailed steps. */
+    traced: () =>
+      (traced ??= load(instrument(source, tree, names, (node, parent) => tracingHooks(node, parent, source)).text)),
     bindings,
     variables,
     functions,

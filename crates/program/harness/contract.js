@@ -10,6 +10,7 @@ import { stringify, wellFormed } from './realm.js';
 import { show, showBoth, showCommand } from './show.js';
 import { expectChanges } from './snapshot.js';
 import { step } from './step.js';
+import { lineOfSend } from './tracing.js';
 
 /** @typedef {import('./live.js').LiveProcess} LiveProcess */
 
@@ -29,12 +30,12 @@ function checkStarted(/** @type {string} */ verb) {
   if (step.isStarting) refuse(`top-level code cannot ${verb}. Do that in a handler, or write \`setTimeout(start, 1)\``);
 }
 
-function describeArguments(/** @type {unknown[]} */ args) {
+function describeArguments(/** @type {string} */ name, /** @type {unknown[]} */ args) {
   const texts = args.map(arg => showBoth(arg));
   return wellFormed([
     texts.map(({ text }) => text).join(', '),
     texts.map(({ brief }) => brief).join(' '),
-    lineOf() ?? null,
+    lineOfSend(name, args) ?? null,
   ]);
 }
 
@@ -52,7 +53,7 @@ export function post(to, handler, args, id) {
   const packed = step.isStored
     ? stringify(process.copy(args, `the message "${name}"`))
     : /** @type {LiveProcess} */ (process).pack(args, name);
-  const details = step.isDetailed ? describeArguments(args) : 'null';
+  const details = step.isDetailed ? describeArguments(name, args) : 'null';
   step.sends += `${step.sends && ','}[[${list}],${handler},${packed},${id},${details}]`;
   if (step.sent <= MESSAGES) return;
   const cause = `a handler can send at most ${MESSAGES} messages. Send each one once: the network duplicates them by itself`;

@@ -6,13 +6,13 @@ import { children, isClass, isFunction } from './scopes.js';
 
 /**
  * @typedef {import('./scopes.js').Node} Node
- * @typedef {{ line: number, name: string, isCallable: boolean, outer?: number, captured?: import('./scopes.js').Binding }} FunctionInfo
+ * @typedef {{ line: number, last: number, name: string, isCallable: boolean, outer?: number, captured?: import('./scopes.js').Binding }} FunctionInfo
  * @typedef {[at: number, text: string]} Insertion
  * @typedef {[before: Insertion, after?: Insertion]} Wrapper
  */
 
 /** @type {(node: Node, before: string, after: string) => Wrapper} */
-const around = (node, before, after) => [
+export const around = (node, before, after) => [
   [node.start, before],
   [node.end, after],
 ];
@@ -86,7 +86,7 @@ function hooksForBody({ body, expression, async, generator }, mark, number) {
  * @param {string} original
  * @param {Node} tree
  * @param {ReturnType<typeof import('./scopes.js').resolve>} names
- * @param {(node: Node) => void} check sees each node
+ * @param {(node: Node, parent: Node) => Wrapper[]} check sees each node, and may add hooks
  */
 export function instrument(original, tree, { captured, free }, check) {
   /** @type {Insertion[]} */
@@ -105,7 +105,7 @@ export function instrument(original, tree, { captured, free }, check) {
     const { line } = node.loc.start,
       statementLine = isListed(parent) ? line : outerLine,
       isArrow = node.type === 'ArrowFunctionExpression';
-    check(node);
+    const extra = check(node, parent);
     hasObjectRest ||= node.type === 'RestElement' && parent.type === 'ObjectPattern';
     if (
       sends.has(node) &&
@@ -118,7 +118,7 @@ export function instrument(original, tree, { captured, free }, check) {
         line,
       );
     }
-    const wrappers = [...(outer ? [outer] : []), ...hooksFor(node, parent, statementLine)];
+    const wrappers = [...(outer ? [outer] : []), ...hooksFor(node, parent, statementLine), ...extra];
     if (node.type === 'ReturnStatement')
       wrappers.push(around(node, `{__paxosReached[${enclosing.at(-1)}]=${line};`, '}'));
     if (node.type === 'AwaitExpression' || node.await) {
@@ -136,6 +136,7 @@ export function instrument(original, tree, { captured, free }, check) {
     if (mark)
       functions.push({
         line,
+        last: node.loc.end.line,
         name: nameOf(node, parent),
         isCallable: isFunction(node),
         outer: enclosing.at(-1),

@@ -92,6 +92,8 @@ export class LiveProcess extends Process {
     this.nextCall = restarts * 2 ** 32;
     /** @type {Set<string>} The paths of the class instances that the top-level code has created. */
     this.nested = new Set();
+    /** @type {Map<string, import('./changes.js').Shown>} The variables after the latest detailed step. */
+    this.shown = new Map();
   }
 
   /**
@@ -207,6 +209,14 @@ export class LiveProcess extends Process {
     }
     this.setSender(timer.sender);
     callback(...timer.args);
+    if (step.isDetailed) this.describeCall(callback, undefined);
+  }
+
+  /** Notes where the function of a step stands, and where and what it has returned. */
+  describeCall(/** @type {Function} */ target, /** @type {unknown} */ returned) {
+    const info = this.info(target);
+    step.reply.span = info && [info.line, info.last];
+    step.ending = [this.returnLine(target), returned];
   }
 
   /**

@@ -5,6 +5,7 @@
 // An empty reply means that promises are pending: the host runs the engine's jobs, and then sends an empty request.
 
 import { lineOf, Refusal, refuse, resetUsage, usage, work } from './budget.js';
+import { listChanges } from './changes.js';
 import { cluster, listHandlers, refuseUnhandled } from './cluster.js';
 import { compile } from './compile.js';
 import { contract, post, virtualClock } from './contract.js';
@@ -17,6 +18,7 @@ import { show } from './show.js';
 import { readStatus } from './status.js';
 import { clearReply, step } from './step.js';
 import { storedOperations } from './stored.js';
+import { decidingExit, firstMutation } from './tracing.js';
 import { listVariables } from './variables.js';
 
 /** @typedef {{ processes: (string | null)[], proposers: string[], acceptors: string[], learners: string[], servers: string[] }} Names a client has none */
@@ -149,7 +151,7 @@ const operations = {
     if (typeof handler !== 'function')
       refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
     const returned = invoke(handler, undefined, args);
-    if (step.isDetailed) step.reply.returnLine = process.returnLine(handler);
+    if (step.isDetailed) process.describeCall(handler, returned);
     if (id !== undefined) answerCall(returned, Number(result), String(sender), id);
   },
 
@@ -220,9 +222,12 @@ const operations = {
 function describeProcess(/** @type {LiveProcess} */ process) {
   if (program.isAsync) takeRejections().forEach(fail);
   if (!step.isDetailed || step.reply.failure) return;
-  const variables = listVariables(process, process.nested, step.isStarting),
-    status = readStatus(process, variables);
-  Object.assign(step.reply, { variables, status });
+  const { reply } = step,
+    before = process.shown;
+  const variables = listVariables(process, process.nested, step.isStarting, (process.shown = new Map()));
+  if (!step.isStarting) Object.assign(reply, { paths: listChanges(before, process.shown), mutation: firstMutation() });
+  const { line: returnLine, continues } = decidingExit(...step.ending);
+  Object.assign(reply, { returnLine, continues, variables, status: readStatus(process, variables) });
 }
 
 /** Runs part of a request, and records why it ends early. */
@@ -247,9 +252,9 @@ export function answer(request) {
   if (request === 'last loop') return String(usage.loopLine);
   if (request) {
     const parts = parse(request);
+    step.isDetailed = parts[1];
     clearReply();
     step.line = 1;
-    step.isDetailed = parts[1];
     step.isStarting = step.isStored = false;
     running = undefined;
     resetUsage();

@@ -8,6 +8,7 @@ import { noteComparison, noteIteration } from './meter.js';
 import { noteAwait, watch } from './promises.js';
 import { boundParts, getPrototypeOf, isObject, setPrototypeOf } from './realm.js';
 import { step } from './step.js';
+import { tracers } from './tracing.js';
 
 /** @typedef {[name: string, isIn: (object: object) => boolean, read: (object: object) => unknown]} PrivateField */
 
@@ -18,6 +19,7 @@ export const ALL_ORDERED = ~0;
 
 /** What the instrumented program calls. */
 const hooks = {
+  ...tracers,
   countIteration,
   noteAwait,
   noteCatch,
@@ -94,7 +96,8 @@ export class Process {
     }
     step.process = this;
     step.isStarting = true;
-    this.scope = this.program.run(hooks, usage, this.program.reached, contract, this.disk);
+    const run = step.isDetailed && !step.isStored ? this.program.traced() : this.program.run;
+    this.scope = run(hooks, usage, this.program.reached, contract, this.disk);
     if (this.receivers.length) this.receivers = this.receivers.map(receiver => receiver()).filter(isObject);
   }
 

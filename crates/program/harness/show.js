@@ -3,13 +3,14 @@
 
 import { getOwnPropertyDescriptor, getPrototypeOf, isObject, keys, stringify } from './realm.js';
 import { Snapshot } from './snapshot.js';
+import { step } from './step.js';
 
 /** A value whose parts are shared can be exponentially longer as text than in memory. */
 const PARTS = 2_000;
 const LEVELS = 16;
 const OPERATIONS = new Set(['get', 'set', 'add', 'cas']);
 const { exec: matches } = RegExp.prototype;
-/** A variable's collection with more items than the first number is written as its first and last few. */
+/** In a variable of a log, a collection with more items than the first number is written as its first and last few. */
 const [MANY, FIRST, LAST] = [64, 2, 10];
 
 /**
@@ -73,7 +74,7 @@ const inOrder = (/** @type {string[]} */ texts) =>
 /** @typedef {{ text: string, brief: string }} Texts the brief one, for pictures, has no quotes and no names of classes or fields */
 
 /** @type {WeakMap<object, Snapshot>} The objects in variables. A step changes few of them. */
-const snapshots = new WeakMap();
+export const snapshots = new WeakMap();
 const ELLIPSIS = { text: '…', brief: '…' };
 
 /** @type {Map<string, [string, string]>} Matching a name takes longer than writing its field. */
@@ -162,7 +163,8 @@ class TextWriter {
       brief = '';
     /** @type {(items: any[], writeItem: (item: any) => Texts, arrange?: (items: string[]) => string[]) => void} */
     const add = (items, writeItem, arrange) => {
-      const skipped = this.isVariable && items.length > MANY ? items.length - FIRST - LAST : 0,
+      const isLong = this.isVariable && items.length > MANY && step.process.program.entry === 'request';
+      const skipped = isLong ? items.length - FIRST - LAST : 0,
         texts = [];
       for (let index = 0; index < items.length; index++) {
         const gap = skipped && index === FIRST && `… ${skipped} more …`,
@@ -205,7 +207,7 @@ function commandTexts(command, write) {
 
 /**
  * @param {any} root
- * @param {boolean} isVariable whether it is in a variable of a log
+ * @param {boolean} isVariable whether it is in a variable
  * @returns {Texts}
  */
 export function showBoth(root, isVariable = false) {

@@ -5,7 +5,7 @@ import { builtInNamesAnd } from './realm.js';
 
 /**
  * @typedef {object} Word
- * @property {'property' | 'variable' | 'string' | 'count'} kind
+ * @property {'property' | 'variable' | 'string'} kind
  * @property {string} name
  * @property {number} [used] the first line that reads it, or that compares a value with the string
  * @property {number} [defined] the first line that sets or declares it, or that has the string outside a comparison
@@ -19,24 +19,11 @@ const CONTRACT_PROPERTIES = 'id op key value expected role term log command stac
 const MAX_WORDS = 2_000;
 const NAME = /^[\w$. -]{1,40}$/;
 
-/** @type {(node: import('./scopes.js').Node) => string | undefined} The name of a variable, or the last part of a path. */
-const lastName = node => (node.computed ? undefined : (node.property ?? node).name);
-
-/** @type {(value: import('./scopes.js').Node) => string} The property that counts a value's items, if its code shows. */
-const countOf = ({ type, callee }) =>
-  type === 'ArrayExpression' ? 'length' : type === 'NewExpression' && /^(Set|Map)$/.test(callee.name) ? 'size' : '';
-
 export class Words {
   /** @type {Map<string, Word>} */
   words = new Map();
   /** @type {Set<unknown>} The nodes that their parent has already classified. */
   classified = new Set();
-  /**
-   * The paths such as `votes.size` that the assigned arrays, sets and maps make valid. Any other value adds `votes.`,
-   * because either property may suit it.
-   * @type {Set<string>}
-   */
-  counts = new Set();
 
   /** Where the latest call of `console` ends. What it prints is not part of the algorithm. */
   logEnd = 0;
@@ -56,11 +43,6 @@ export class Words {
       isMember = (/** @type {any} */ part) => part.type === 'MemberExpression' && !part.computed;
     if (node.callee?.object?.name === 'console') this.logEnd = Math.max(this.logEnd, node.end);
     if (this.classified.has(node) || node.start < this.logEnd) return;
-    const [target, value] = [node.id ?? node.key ?? node.left, node.init ?? node.value ?? node.right];
-    if (target && value && /^(Var|Prop|Assign)/.test(type) && value.type !== 'Literal')
-      this.counts.add(`${lastName(target)}.${countOf(value)}`);
-    if (isMember(node) && /^(length|size)$/.test(node.property.name) && lastName(node.object))
-      this.add('count', `${lastName(node.object)}.${node.property.name}`, 'used', loc.start.line);
     if (type === 'AssignmentExpression' && isMember(node.left) && operator.length !== 2) {
       this.add('property', node.left.property.name, 'defined', loc.start.line).isAssigned = true;
       if (operator === '=') this.classified.add(node.left);
@@ -81,6 +63,9 @@ export class Words {
       // The contract compares a message's name with those of the handlers.
       for (const role of /** @type {const} */ (['used', 'defined']))
         this.add('string', node.arguments[1].value, role, 0);
+    } else if (type === 'BinaryExpression' && operator === '+') {
+      // A part of a longer text need not equal anything.
+      this.classified.add(node.left.type === 'Literal' && node.left).add(node.right.type === 'Literal' && node.right);
     } else if (isString(node)) {
       this.add('string', node.value, 'defined', loc.start.line);
     }
@@ -91,13 +76,7 @@ export class Words {
     const provided = builtInNamesAnd(CONTRACT_PROPERTIES.split(' '));
     const isIndirect = (/** @type {Word} */ { kind, name }) =>
       kind === 'property' && (provided.has(name) || this.words.has(`string${name}`));
-    const isMiscounted = (/** @type {string} */ name) =>
-      !this.counts.has(name) &&
-      !this.counts.has(name.replace(/\w+$/, '')) &&
-      this.counts.has(name.replace(/\w+$/, count => (count === 'size' ? 'length' : 'size')));
-    const words = [...this.words.values()].filter(
-      ({ kind, name }) => NAME.test(name) && (kind !== 'count' || isMiscounted(name)),
-    );
+    const words = [...this.words.values()].filter(({ name }) => NAME.test(name));
     return words.slice(0, MAX_WORDS).map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
   }
 }

@@ -68,7 +68,7 @@ function describeStatus(/** @type {any} */ status) {
 /**
  * What `status()` says, or why it says nothing. It must not change the step, which a search takes without calling it.
  * @param {import('./live.js').LiveProcess} process
- * @param {string[][]} variables those of the process
+ * @param {unknown[][]} variables those of the process
  */
 export function readStatus(process, variables) {
   const { bindings, entry } = process.program,

@@ -16,6 +16,12 @@ export const step = {
   sends: '',
   /** How many messages those are. */
   sent: 0,
+  /** @type {import('./tracing.js').Write[]} What a detailed step has written. */
+  writes: [],
+  /** @type {{ line: number, continues: boolean, result: unknown }[]} Where it has left a function or an iteration early. */
+  exits: [],
+  /** @type {[line: number | undefined, result: unknown]} Where its own function has returned, and what. */
+  ending: [undefined, undefined],
   /** The run's clock, in milliseconds. */
   clock: 0,
   /** Where the code that runs starts. */
@@ -34,4 +40,5 @@ export function clearReply() {
   step.reply = {};
   step.sends = '';
   step.sent = 0;
+  if (step.isDetailed) Object.assign(step, { writes: [], exits: [], ending: [] });
 }

@@ -2,8 +2,10 @@
 // Lists the variables of a process for people. The fields of objects that stay in place count as variables.
 
 import { boundParts, getPrototypeOf, intrinsics, isObject, keys } from './realm.js';
-import { className, own, showBoth } from './show.js';
+import { className, own, showBoth, snapshots } from './show.js';
 import { expectChanges } from './snapshot.js';
+
+const MAX_FIELDS = 32;
 
 /** @param {any} value */
 const isRecord = value =>
@@ -22,19 +24,35 @@ const isRecord = value =>
 const isBare = (/** @type {Function} */ value) =>
   keys(value).length === 0 && !boundParts.has(value) && keys(own(value, 'prototype') ?? 0).length === 0;
 
+/** The fields of a record that is too large for one row of a card. Slots and processes as keys do not count. */
+function fieldRows(/** @type {string} */ name, /** @type {any} */ value) {
+  const fields = isRecord(value) ? keys(value) : [],
+    isLarge = fields.length + Number(fields.some(key => isObject(own(value, key)))) > 3;
+  if (!isLarge || fields.length > MAX_FIELDS || !fields.every(key => /^[a-z_]\w*$/.test(key))) return [];
+  return fields.map(key => {
+    const { text, brief } = showBoth(own(value, key), true);
+    return [`${name}.${key}`, text, brief];
+  });
+}
+
 /**
- * The name, text and brief text of each variable.
+ * The name, text, brief text and fields of each variable.
  * @param {import('./process.js').Process} process
  * @param {Set<string>} nested the paths of class instances whose fields are listed
  * @param {boolean} findsNested whether to add the paths of the current instances first
+ * @param {Map<string, import('./changes.js').Shown>} [shown] gets the values
  */
-export function listVariables({ program, scope, disk, receivers, privateFields }, nested, findsNested = false) {
-  /** @type {[name: string, text: string, brief: string][]} */
+export function listVariables(
+  { program, scope, disk, receivers, privateFields },
+  nested,
+  findsNested = false,
+  shown = undefined,
+) {
+  /** @type {[name: string, text: string, brief: string, fields: string[][]][]} */
   const rows = [];
   expectChanges();
   const values = scope.all(),
-    listed = new Set(),
-    isLog = program.entry === 'request';
+    listed = new Set();
   // Prototypes and the receivers of bound and arrow functions have no variable of their own.
   /** @type {[name: string | undefined, value: any][]} */
   const hidden = receivers.map(receiver => [undefined, receiver]);
@@ -49,8 +67,9 @@ export function listVariables({ program, scope, disk, receivers, privateFields }
   const add = (name, value, isFixed) => {
     if (isFixed && typeof value === 'function' && (intrinsics.has(value) || isBare(value))) return;
     if (!isFixed || !isRecord(value)) {
-      const { text, brief } = showBoth(value, isLog);
-      return void rows.push([name, text, brief]);
+      const { text, brief } = showBoth(value, true);
+      shown?.set(name, { value, snapshot: snapshots.get(value) });
+      return void rows.push([name, text, brief, shown ? fieldRows(name, value) : []]);
     }
     if (listed.has(value)) return;
     listed.add(value);

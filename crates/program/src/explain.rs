@@ -97,10 +97,7 @@ pub fn explain(run: &Played, passed: Option<(&Played, Difference)>) -> Option<Na
     }
     let text = match is_slow {
         true => "Nothing fails in this run. Count the round trips of the last command.".into(),
-        false => format!(
-            "{} Messages that never arrive are not drawn.",
-            headline(property, &program)
-        ),
+        false => headline(property, &program).into(),
     };
     let mut notes = vec![note(EventNote::default(), Topic::Opening, text)];
     notes.extend(notes_on_steps(&mut run, passed));

@@ -187,8 +187,9 @@ impl Described for Programmed {
         if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
             fields.swap(index, room - 1);
         }
-        // A proposer's last row shows the most recently changed variable among those without a row of their own.
-        if !roles.acceptor && (1..fields.len()).contains(&room) {
+        // Otherwise the last row shows the most recently changed variable among those without a row of their own.
+        let keeps_last_row = roles.acceptor && with_value.is_some_and(|it| it + 1 >= room);
+        if !keeps_last_row && (1..fields.len()).contains(&room) {
             // `changed` lists the most recent change last.
             let recency = |index: &usize| {
                 node.changed

@@ -133,9 +133,55 @@ pub struct Variable {
     pub name: String,
     pub text: String,
     pub brief: String,
+    /// The fields of a large record, which a card shows in its place.
+    #[serde(default)]
+    pub fields: Vec<Variable>,
     /// The hash of the whole text if that is abridged, so that a change in its middle still counts.
     #[serde(skip)]
     hash: Option<u64>,
+}
+
+fn abridge(text: &mut String) {
+    if text.len() > MAX_LENGTH {
+        *text = shorten_name(text, MAX_LENGTH);
+    }
+}
+
+impl Variable {
+    fn abridge(&mut self) {
+        let hasher = BuildHasherDefault::<DefaultHasher>::new();
+        self.hash = (self.text.len() > MAX_LENGTH).then(|| hasher.hash_one(&self.text));
+        abridge(&mut self.text);
+        abridge(&mut self.brief);
+        self.fields.iter_mut().for_each(Self::abridge);
+    }
+
+    /// Returns what a card can show of it: its fields, or else itself.
+    pub fn rows(&self) -> &[Self] {
+        if self.fields.is_empty() {
+            std::slice::from_ref(self)
+        } else {
+            &self.fields
+        }
+    }
+}
+
+/// A changed variable or a part of one, such as `state.mode`, with its new text and the line that wrote it.
+pub type Change = (String, String, Option<u32>);
+
+/// What a detailed step of a live process has done besides its effects.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Trail {
+    /// A start lists none.
+    pub paths: Vec<Change>,
+    /// The first and last line of the function that the step has called.
+    pub span: Option<(u32, u32)>,
+    /// Whether the step's `return_line` has a `continue` instead.
+    pub continues: bool,
+    /// The name and line of the first thing that it has written in place, which may be a local variable.
+    pub mutation: Option<(String, u32)>,
+    /// The code and line of a read of `length` on a `Set` or a `Map`, or of `size` on an array.
+    pub miscount: Option<(String, u32)>,
 }
 
 /// A call of `reply`.
@@ -175,8 +221,9 @@ pub struct Effects {
     /// In a detailed step that a timer has caused, the name and line of the timer's function. If the step settles a
     /// `call`, the line is that of the `call`.
     pub callback: Option<(String, u32)>,
-    /// In a detailed step, the line of the `return` that has ended the handler.
+    /// In a detailed step, the line of the `return` that has ended the handler, or the function that it delegates to.
     pub return_line: Option<u32>,
+    pub trail: Trail,
     /// The variables after a detailed step of a *live* process, whose state stays in the engine.
     pub variables: Rc<[Rc<Variable>]>,
     /// The result of `status()` after a detailed step of a live process.
@@ -215,27 +262,14 @@ impl Effects {
 
     /// Removes the middle of each very long text. The encoded values stay whole.
     pub fn abridged(mut self) -> Self {
-        let variables = Rc::make_mut(&mut self.variables).iter_mut();
-        let mut variables = Vec::from_iter(variables.map(Rc::make_mut));
-        for variable in variables.iter_mut().filter(|it| it.text.len() > MAX_LENGTH) {
-            variable.hash =
-                Some(BuildHasherDefault::<DefaultHasher>::new().hash_one(&variable.text));
+        for variable in Rc::make_mut(&mut self.variables) {
+            Rc::make_mut(variable).abridge();
         }
         let messages = self
             .sends
             .iter_mut()
             .flat_map(|it| [&mut it.text, &mut it.brief]);
-        let texts = messages.chain(
-            variables
-                .iter_mut()
-                .flat_map(|it| [&mut it.text, &mut it.brief]),
-        );
-        for text in texts
-            .chain(&mut self.logs)
-            .filter(|it| it.len() > MAX_LENGTH)
-        {
-            *text = shorten_name(text, MAX_LENGTH);
-        }
+        messages.chain(&mut self.logs).for_each(abridge);
         self
     }
 }
@@ -302,6 +336,11 @@ pub struct Reply {
     learns_pairs: bool,
     work: u64,
     return_line: Option<u32>,
+    paths: Vec<Change>,
+    span: Option<(u32, u32)>,
+    continues: bool,
+    mutation: Option<(String, u32)>,
+    miscount: Option<(String, u32)>,
     callback: Option<(String, u32)>,
     status: Option<Status>,
 }
@@ -382,6 +421,13 @@ impl Reply {
             spare_work: self.work % WORK_PER_STEP,
             callback: self.callback,
             return_line: self.return_line,
+            trail: Trail {
+                paths: self.paths,
+                span: self.span,
+                continues: self.continues,
+                mutation: self.mutation,
+                miscount: self.miscount,
+            },
             ..Effects::default()
         };
         if let Some(failure) = self.failure {

@@ -14,8 +14,6 @@ enum Kind {
     Property,
     Variable,
     String,
-    /// `length` on a `Set` or a `Map`, or `size` on an array.
-    Count,
 }
 
 /// A word of the program, as `harness/spelling.js` lists it. Line 0 stands for the language or the contract.
@@ -82,9 +80,6 @@ impl Word {
                 let meant = self.nearest(words.iter().filter(|word| word.defined.is_some()));
                 let fact = match self.kind {
                     Kind::Property => "is read, but nothing sets it",
-                    Kind::Count => {
-                        "is undefined: a `Set` or a `Map` has `size`, and an array has `length`"
-                    }
                     Kind::Variable => meant.and(Some("is not declared"))?,
                     Kind::String => meant.and(Some("appears only in comparisons"))?,
                 };
@@ -96,7 +91,7 @@ impl Word {
                     |word: &&Self| word.used.is_some() && word.defined.is_some_and(|line| line > 0);
                 let fact = match self.kind {
                     Kind::Property => "is set, but nothing reads it",
-                    Kind::Variable | Kind::Count => return None,
+                    Kind::Variable => return None,
                     Kind::String => "is never compared with anything",
                 };
                 (

@@ -133,7 +133,8 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .report(begun.elapsed().as_secs_f64())
         .map_err(error_message)?;
     drop(watch);
-    let text = (!request.json).then(|| format_report(&report));
+    let text = (!request.json)
+        .then(|| format_report(&report) + &request.program.diagram(report.scenario.as_deref()));
     conclude(
         &report,
         text,

@@ -158,8 +158,13 @@ impl Check {
         // Prefer the search's counterexample, unless it violates only liveness and a random run has violated safety.
         let shortest = self
             .shortest
-            .clone()
+            .as_ref()
             .filter(|it| Some(it.property) == self.found());
+        // A stall after faults says less than one without any.
+        let simpler = shortest
+            .filter(|it| it.property == Property::Progress)
+            .and(self.test.without_faults.as_ref());
+        let shortest = simpler.or(shortest).cloned();
         let is_shortest = shortest.is_some();
         let Some(found) = shortest.map_or_else(|| self.test.counterexample(), |it| Ok(Some(it)))?
         else {

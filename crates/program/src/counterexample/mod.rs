@@ -7,7 +7,7 @@ mod traced;
 
 use std::rc::Rc;
 
-use paxos_sim::base::ProcessId;
+use paxos_sim::base::{ProcessId, shorten_name};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -19,12 +19,12 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Cause, Step, describe_ticks};
 use crate::typos::likely_typos;
-use crate::words::list;
+use crate::words::{MAX_SHOWN, list};
 pub use script::{Act, Move, Route};
 use traced::{Traced, traced};
 
 /// The maximum number of steps shown from the failing retries that follow a violation of `progress`.
-const MAX_RETRY_STEPS: usize = 20;
+const MAX_RETRY_STEPS: usize = 30;
 
 /// A run that violates a property according to a search, and has not been replayed yet.
 pub struct Schedule {
@@ -100,6 +100,8 @@ impl Schedule {
         };
         let shortened;
         let mut steps = traced(&whole);
+        let mut advice = Vec::from_iter(advice(self.property, whole.run.cluster().observer()));
+        advice.extend(miscount(&steps));
         if self.property.is_liveness() && start < steps.len() {
             let stall::Diagnosis {
                 says,
@@ -119,14 +121,14 @@ impl Schedule {
             }
         }
         let (trace, retries) = steps.split_at(self.length.min(steps.len()));
-        let mut advice = Vec::from_iter(advice(self.property, whole.run.cluster().observer()));
+        let mut retries = Vec::from_iter(folded(program, &without_repeats(retries)));
+        // The diagnosis is about the last steps.
+        retries.drain(..retries.len().saturating_sub(MAX_RETRY_STEPS));
         advice.extend(likely_typos(&program.ask(r#"["words",false]"#, 1)?.words));
         Ok(Some(Counterexample {
             property: self.property,
             trace: folded(program, trace).collect(),
-            retries: folded(program, &without_repeats(retries))
-                .take(MAX_RETRY_STEPS)
-                .collect(),
+            retries,
             cause,
             diagnosis,
             advice,
@@ -174,7 +176,8 @@ impl Schedule {
     }
 }
 
-/// Leaves out the steps that are like an earlier one of their process, except ticks and the final exchange.
+/// Leaves out the steps that are like an earlier one of their process, except ticks, first commits and the final
+/// exchange.
 fn without_repeats<'a>(steps: &[Traced<'a>]) -> Vec<Traced<'a>> {
     let mut shown: Vec<Traced> = Vec::new();
     for (index, traced) in steps.iter().enumerate() {
@@ -184,7 +187,18 @@ fn without_repeats<'a>(steps: &[Traced<'a>]) -> Vec<Traced<'a>> {
                 .copied()
                 .filter(|other| other.process == traced.process),
         );
-        if index + 2 >= steps.len() || traced.step.is_tick() || stall::is_new(&own, traced) {
+        let is_first = |key: &String| {
+            shown
+                .iter()
+                .flat_map(|it| &it.step.outcome.commits)
+                .all(|it| it.0 != *key)
+        };
+        let decides = traced.step.outcome.commits.iter().any(|it| is_first(&it.0));
+        if index + 2 >= steps.len()
+            || traced.step.is_tick()
+            || decides
+            || stall::is_new(&own, traced)
+        {
             shown.push(*traced);
         }
     }
@@ -203,6 +217,17 @@ fn advice(property: Property, monitor: &Monitor) -> Option<String> {
         )),
         _ => None,
     }
+}
+
+/// Points out the first step that has counted a collection with the wrong property.
+fn miscount(steps: &[Traced]) -> Option<String> {
+    let (code, line) = steps
+        .iter()
+        .find_map(|it| it.step.outcome.trail.miscount.as_ref())?;
+    Some(format!(
+        "`{}` (line {line}) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",
+        shorten_name(code, MAX_SHOWN)
+    ))
 }
 
 /// Describes steps, with consecutive ticks as one.

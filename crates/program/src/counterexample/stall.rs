@@ -1,15 +1,21 @@
-//! Says where a run that decides nothing stops: at an exchange that repeats, or else at the last step with an effect.
-//! It states only what the run shows, and does not guess what the program was meant to do.
-
-use std::cmp::Reverse;
+//! Says where a run that decides nothing stops. It states only what the run shows, and does not guess what the program
+//! was meant to do. The first of these that exists is reported:
+//!
+//! 1. a slot that stays open below a committed one;
+//! 2. the slot of a command that is committed, but not answered;
+//! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request;
+//! 4. the handlers that get messages, but never send or decide anything.
 
 use super::traced::Traced;
+use crate::live::command_id;
 use crate::program::Program;
 use crate::protocol::{Cause, Message, Step};
-use crate::reply::Handler;
+use crate::reply::{Handler, Learned};
+use crate::status::slot_of;
+use crate::test::message_kind;
 use crate::words::{MAX_SHOWN, count, list};
 
-/// An exchange repeats if the second half of the steps has it this often, or if a timer sends messages this often.
+/// A kind of message keeps arriving if the second half of the steps has it this often.
 const MIN_REPEATS: usize = 3;
 /// The most handlers that a sentence names.
 const MAX_NAMED: usize = 4;
@@ -18,16 +24,23 @@ pub struct Diagnosis {
     pub says: String,
     /// Whether an exchange repeats.
     pub repeats: bool,
-    /// The number of steps that show that exchange once, or else that reach the last delivery.
+    /// The number of steps that show what it says.
     pub length: usize,
 }
 
 /// Diagnoses the steps from `start` on, which have no faults.
 pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis {
+    if let Some((says, length)) = gap(steps, start).or_else(|| unanswered(program, steps, start)) {
+        return Diagnosis {
+            says,
+            repeats: false,
+            length,
+        };
+    }
     let repeated = repeated_delivery(program, steps, start);
     let mut sentences = match repeated {
         Some(index) => vec![describe_exchange(program, steps, index)],
-        None => describe_end(program, &steps[start..]),
+        None => silent_handlers(program, &steps[start..]),
     };
     sentences.extend(never_ran(program, steps).filter(|_| start == 0));
     let last_delivery = || {
@@ -40,6 +53,56 @@ pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis 
         repeats: repeated.is_some(),
         length: repeated.or_else(last_delivery).map_or(0, |index| index + 1),
     }
+}
+
+/// Returns each commit of a slot, after the index of its step.
+fn commits<'a>(steps: &'a [Traced]) -> impl Iterator<Item = (usize, u32, &'a Learned)> + Clone {
+    steps.iter().enumerate().flat_map(|(index, traced)| {
+        let commits = traced.step.outcome.commits.iter();
+        commits.filter_map(move |(key, value)| Some((index, slot_of(key)?, value)))
+    })
+}
+
+/// Describes the first slot that no step commits, if a later one is committed in the first half of the retries.
+fn gap(steps: &[Traced], start: usize) -> Option<(String, usize)> {
+    let early = commits(&steps[..(start + steps.len()) / 2]);
+    let open = (1..).find(|&slot| commits(steps).all(|it| it.1 != slot))?;
+    let first = early
+        .clone()
+        .map(|it| it.1)
+        .filter(|&slot| slot > open)
+        .min()?;
+    let when = |slot| early.clone().find(|it| it.1 == slot).map(|it| it.0 + 1);
+    let times = Vec::from_iter((first..).map_while(when).take(MAX_NAMED));
+    let committed = match times.len() as u32 {
+        1 => format!("Slot {first} is"),
+        2 => format!("Slots {first} and {} are", first + 1),
+        count => format!("Slots {first} to {} are", first + count - 1),
+    };
+    Some((
+        format!("{committed} committed, but slot {open} never is."),
+        times.into_iter().max()?,
+    ))
+}
+
+/// Names the slot of the retried command, if it is committed.
+fn unanswered(program: &Program, steps: &[Traced], start: usize) -> Option<(String, usize)> {
+    let id = steps[start..]
+        .iter()
+        .find_map(|traced| match traced.step.cause {
+            Cause::Proposal(value, _) => Some(command_id(value).to_string()),
+            _ => None,
+        })?;
+    let (index, slot, value) =
+        commits(steps).find(|it| it.2.command.as_ref().is_some_and(|it| it[0] == id))?;
+    let (name, line) = (
+        program.name(steps[index].process),
+        steps[index].step.at_line(value.line),
+    );
+    Some((
+        format!("{name} commits that command for slot {slot}{line}, but no server replies to it."),
+        index + 1,
+    ))
 }
 
 fn delivered(step: &Step) -> Option<&Message> {
@@ -69,8 +132,8 @@ fn named(step: &Step) -> String {
 
 /// Says where a step's handler has returned, unless it has run to its end.
 fn exit(step: &Step) -> String {
-    let line = step.outcome.return_line;
-    line.map_or_else(String::new, |line| format!(" It returns at line {line}."))
+    step.exit()
+        .map_or_else(String::new, |exit| format!(" It {exit}."))
 }
 
 /// Returns the step that sent a step's message, if it was itself handling one.
@@ -88,53 +151,43 @@ pub fn is_new(earlier: &[Traced], Traced { step, .. }: &Traced) -> bool {
     })
 }
 
-/// Returns whether the same timer keeps sending messages, on any process.
-fn is_periodic(steps: &[Traced]) -> bool {
-    let timers = steps.iter().map(|traced| traced.step);
-    let timers =
-        Vec::from_iter(timers.filter(|step| step.cause == Cause::Timer && !step.is_tick()));
-    timers.last().is_some_and(|last| {
-        let same = timers.iter().filter(|step| step.handler == last.handler);
-        same.count() >= MIN_REPEATS
-    })
-}
-
-/// Returns a delivery that keeps recurring, from soon after the run has stopped doing anything new. A reply without an
-/// effect is preferred, because the process that ignores it is the one that fails to move on. Of several such replies,
-/// the most frequent one to the request that was reached last belongs to the phase that fails.
+/// Returns a delivery of the newest kind of message that keeps arriving, or of a more usual answer to the same request.
+/// It is from soon after the run has stopped doing anything new.
 fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Option<usize> {
     let middle = (start + steps.len()) / 2;
-    let shape = |traced: &Traced| {
-        let Cause::Delivery(from, message) = &traced.step.cause else {
-            return None;
-        };
-        let (request, is_ignored) = (request_of(steps, traced), !has_effect(traced.step));
-        let rank = (
-            is_ignored,
-            request.is_some(),
-            traced.step.messages.is_empty(),
-        );
-        let phase = handler_of(request.filter(|_| is_ignored).unwrap_or(traced).step);
-        let route = Reverse((message.payload.handler, *from, traced.process));
-        Some((rank, phase, route))
+    let kind_of = |traced: &Traced| Some(message_kind(program, &delivered(traced.step)?.payload));
+    let kinds = Vec::from_iter(steps.iter().map(kind_of));
+    // A broadcast is not a repetition, so the same sender must reach the same process again.
+    let route = |index: usize| match steps[index].step.cause {
+        Cause::Delivery(from, _) => Some((from, steps[index].process, kinds[index])),
+        _ => None,
     };
-    let mut counts = Vec::new();
-    for shape in steps[middle..].iter().filter_map(shape) {
-        match counts.iter_mut().find(|(known, _)| *known == shape) {
-            Some((_, count)) => *count += 1,
-            None => counts.push((shape, 1)),
-        }
-    }
-    // If processes take turns, as candidates do, their timer repeats long before any route does.
-    let (best, _) = counts
+    let recurs = |index: usize| {
+        (start..steps.len()).any(|other| other != index && route(other) == route(index))
+    };
+    let newest = (start..steps.len()).rfind(|&index| {
+        let repeats =
+            (middle..steps.len()).filter(|&other| kinds[other] == kinds[index] && recurs(other));
+        kinds[index].is_some()
+            && !kinds[start..index].contains(&kinds[index])
+            && repeats.take(MIN_REPEATS).count() == MIN_REPEATS
+    })?;
+    let asked = |index: usize| request_of(steps, &steps[index]).and_then(kind_of);
+    let answers = Vec::from_iter(
+        (middle..steps.len())
+            .filter(|&index| kinds[index].is_some() && asked(index) == asked(newest)),
+    );
+    let frequency = |index: &&usize| {
+        answers
+            .iter()
+            .filter(|&&other| kinds[other] == kinds[**index])
+            .count()
+    };
+    let usual = answers
         .iter()
-        .max_by_key(|&&((rank, phase, route), count)| {
-            let first_run = steps
-                .iter()
-                .position(|traced| handler_of(traced.step) == phase);
-            (count >= MIN_REPEATS, rank, first_run, count, route)
-        })
-        .filter(|(_, count)| *count >= MIN_REPEATS || is_periodic(&steps[start..]))?;
+        .max_by_key(frequency)
+        .filter(|_| asked(newest).is_some())
+        .map_or(newest, |index| *index);
     // A program without timers has no start-up, such as an election, that would have to be skipped.
     let settles_by = if program.traits.uses_timers {
         middle
@@ -145,7 +198,7 @@ fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Optio
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });
     (start..steps.len()).find(|&index| {
-        steps[index].sent_by >= settled && shape(&steps[index]).as_ref() == Some(best)
+        steps[index].sent_by >= settled && kinds[index] == kinds[usual] && recurs(index)
     })
 }
 
@@ -160,7 +213,14 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
                 return None;
             };
             let [from, to] = [*from, traced.process].map(|id| program.name(id));
-            Some(format!("{from} sends {} to {to}", message.label(MAX_SHOWN)))
+            let line = traced
+                .sent_by
+                .map(|sender| steps[sender].step.at_line(message.line));
+            Some(format!(
+                "{from} sends {} to {to}{}",
+                message.label(MAX_SHOWN),
+                line.unwrap_or_default()
+            ))
         });
     let handler = handler_of(last.step).map(|index| &program.handlers[index]);
     let result = handler.filter(|handler| handler.is_result);
@@ -174,25 +234,32 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
     )
 }
 
-/// Names the variables that a step changes, if there are any.
+/// Names the parts of the variables that a step changes, or else what it writes to.
 fn changes(step: &Step) -> Option<String> {
-    let changed = step.changes.iter().take(MAX_NAMED);
-    let changed = Vec::from_iter(changed.map(|(name, _)| format!("`{name}`")));
-    (!changed.is_empty()).then(|| format!("changes {}", list(&changed)))
+    let paths = step.changed_paths().into_iter().take(MAX_NAMED);
+    let changed =
+        Vec::from_iter(paths.map(|(path, _, line)| format!("`{path}`{}", step.at_line(line))));
+    match (&changed[..], &step.outcome.trail.mutation) {
+        ([], mutation) => mutation
+            .as_ref()
+            .map(|(name, line)| format!("writes to {}", with_line(name, *line))),
+        _ => Some(format!("changes {}", list(&changed))),
+    }
 }
 
 /// Says what the handler of an exchange's last message does.
 fn describe_delivery(request: Option<&Traced>, last: &Step) -> String {
-    let changes = changes(last);
-    let effect = changes.as_deref().unwrap_or(if last.messages.is_empty() {
-        "changes nothing and sends nothing"
+    let sends = if last.messages.is_empty() {
+        "sends nothing"
     } else {
-        "changes nothing"
-    });
+        "sends a message"
+    };
+    let effect = list(&Vec::from_iter(
+        changes(last).into_iter().chain([sends.into()]),
+    ));
     // A refusal repeats because of the condition under which its sender has returned.
     let refusal = request.and_then(|Traced { step, .. }| {
-        let (sender, line) = (named(step), step.outcome.return_line?);
-        Some(format!(" Before that, {sender} returns at line {line}."))
+        Some(format!(" Before that, {} {}.", named(step), step.exit()?))
     });
     format!(
         "There, {} {effect}.{}{}",
@@ -223,36 +290,30 @@ fn describe_result(
     )
 }
 
-/// Names the last step with an effect, and the handlers that never had one.
-fn describe_end(program: &Program, steps: &[Traced]) -> Vec<String> {
-    let mut effective = steps
-        .iter()
-        .filter(|traced| has_effect(traced.step) && !traced.step.is_tick());
-    let last = effective.next_back().map(|Traced { process, step, .. }| {
-        let line = step.handler.as_ref().map_or(0, |(_, line)| *line);
-        let (name, action) = (program.name(*process), step.action_with_sender(program));
-        format!("Nothing changes after {name} {action} (line {line}).")
-    });
-    // Then the proposals themselves have had no effect.
-    let last = last.or_else(|| {
-        let is_proposal = |traced: &&Traced| matches!(traced.step.cause, Cause::Proposal(..));
-        let Traced { step, .. } = steps.iter().rfind(is_proposal)?;
-        Some(format!("{} does nothing.{}", named(step), exit(step)))
-    });
-    let idle = (1..program.handlers.len()).filter_map(|handler| {
-        let is_call = |step: &&Step| handler_of(step) == Some(handler);
+/// Names the handlers that are called, but never send or decide anything, with what their last call does instead.
+fn silent_handlers(program: &Program, steps: &[Traced]) -> Vec<String> {
+    let silent = (0..program.handlers.len()).filter_map(|handler| {
+        let is_call = |step: &&Step| match step.cause {
+            Cause::Proposal(..) => handler == 0,
+            _ => handler_of(step) == Some(handler),
+        };
         let calls = Vec::from_iter(steps.iter().map(|traced| traced.step).filter(is_call));
-        let first = calls
-            .first()
-            .filter(|_| !calls.iter().any(|step| has_effect(step)))?;
-        let messages = count(calls.len() as u64, "message", "messages");
+        let last = calls
+            .last()
+            .filter(|_| calls.iter().all(|step| step.outcome.is_silent()))?;
+        let times = match calls.len() {
+            1 => "once".into(),
+            times => count(times as u64, "time", "times"),
+        };
+        let changes = changes(last).map(|changes| format!(" Its last call {changes}."));
         Some(format!(
-            "{} gets {messages}, and does nothing.{}",
-            named(first),
-            exit(calls.last()?)
+            "{} runs {times}, but sends and decides nothing.{}{}",
+            named(last),
+            changes.unwrap_or_default(),
+            exit(last)
         ))
     });
-    last.into_iter().chain(idle.take(MAX_NAMED)).collect()
+    silent.take(MAX_NAMED).collect()
 }
 
 fn never_ran(program: &Program, steps: &[Traced]) -> Option<String> {

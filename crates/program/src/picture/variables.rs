@@ -1,8 +1,6 @@
 //! Selects the variables of a user's program that the picture of the cluster shows for a process, and formats their
 //! values.
 
-use std::rc::Rc;
-
 use paxos_sim::base::{Ballot, Phrase, ProcessId, Roles, Token, Value, Vote, phrase, shorten};
 use paxos_sim::simulation::Cluster;
 
@@ -34,8 +32,8 @@ fn rows(program: &Program, roles: Roles) -> &[String] {
     all.find(|it| it.0 == roles).map_or(&[], |it| &it.1)
 }
 
-/// Returns the variables that a process uses, starting with those typical of its role. A crashed process has only those
-/// on `disk`.
+/// Returns the variables that a process uses, starting with those typical of its role. A large record is listed by its
+/// fields. A crashed process has only those on `disk`.
 pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Variable> {
     let (Some(process), rows) = (
         cluster.process(id),
@@ -47,7 +45,7 @@ pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Vari
         .node
         .variables
         .iter()
-        .map(Rc::as_ref)
+        .flat_map(|it| it.rows())
         .filter(|it| process.up || it.name.starts_with("disk."));
     let others = all
         .clone()

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use paxos_sim::base::{ProcessId, Value, shorten};
+use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
 use paxos_sim::protocol::{HasKind, Kind};
 use serde_json::json;
 
@@ -61,7 +61,7 @@ pub struct Message {
     pub args: Rc<str>,
     /// The arguments as shorter text, for the message's label in the picture of the cluster.
     pub brief: Rc<str>,
-    /// The line of the `send`.
+    /// The line that sends it, or that names its kind for a helper that does.
     pub line: Option<u32>,
     /// The request or the reply, if the message is between a client and a server.
     pub exchange: Option<Exchange>,
@@ -143,12 +143,13 @@ impl Message {
         (self.payload.handler, self.hue, self.number())
     }
 
-    /// Formats the message as `Name(arguments)`, with at most `length` characters of arguments.
+    /// Formats the message as `Name(arguments)`, with at most `length` characters of arguments. The middle is
+    /// left out, because short fields often follow a long list.
     pub fn label(&self, length: usize) -> String {
         format!(
             "{}({})",
             shorten(&self.name, MAX_SHOWN),
-            shorten(&self.args, length)
+            shorten_name(&self.args, length)
         )
     }
 }

@@ -47,7 +47,7 @@ pub struct Node {
     pub status: Option<Rc<Status>>,
     /// The slots that the process has committed.
     pub(crate) committed: Slots,
-    /// The variables that handlers have changed since the process started, most recent last.
+    /// The variables and their fields that handlers have changed since the process started, most recent last.
     pub changed: Vec<String>,
     /// The text of the most recently learned value.
     pub learned: Option<String>,
@@ -252,7 +252,16 @@ impl Node {
             new.map(|it| (it.name.clone(), it.text.clone()))
                 .chain(removed),
         );
-        for (name, _) in &changes {
+        let old_fields = Vec::from_iter(self.variables.iter().flat_map(|it| &it.fields));
+        let fields = variables
+            .iter()
+            .flat_map(|it| &it.fields)
+            .filter(|it| !old_fields.contains(it));
+        for name in changes
+            .iter()
+            .map(|it| &it.0)
+            .chain(fields.map(|it| &it.name))
+        {
             self.changed.retain(|known| known != name);
             self.changed.push(name.clone());
         }

@@ -109,7 +109,11 @@ fn variables(
     let assigned = handlers.flat_map(|it| &program.handlers[it].assigns);
     let used = Vec::from_iter(assigned.chain(peers.iter().flat_map(|it| &it.changed)));
     let mut names = Vec::new();
-    for variable in peers.iter().flat_map(|it| &*it.variables) {
+    for variable in peers
+        .iter()
+        .flat_map(|it| &*it.variables)
+        .flat_map(|it| it.rows())
+    {
         if !names.contains(&variable.name) && used.contains(&&variable.name) {
             names.push(variable.name.clone());
         }

@@ -3,8 +3,6 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use hashbrown::DefaultHashBuilder;
-use indexmap::IndexMap;
 use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
 use paxos_sim::protocol::multi::ClientStep;
 use paxos_sim::simulation::{Event, Fact};
@@ -17,8 +15,11 @@ use crate::live::command_id;
 use crate::monitor::describe_key;
 use crate::program::Program;
 use crate::property::Property;
-use crate::reply::{Effects, Response};
+use crate::reply::{Change, Effects, Response};
 use crate::words::{MAX_SHOWN, command, list};
+
+/// A reader finds a line within a function of at most this many lines without its number.
+const SHORT_FUNCTION: u32 = 12;
 
 /// The cause of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,11 +70,14 @@ impl Step {
             Cause::Delivery(_, message) if program.handlers[message.payload.handler].is_result => {
                 format!(
                     "gets {} for its call of {name}",
-                    shorten(&message.args, MAX_SHOWN)
+                    shorten_name(&message.args, 2 * MAX_SHOWN)
                 )
             }
             Cause::Delivery(_, message) => {
-                format!("runs {name}({})", shorten(&message.args, MAX_SHOWN))
+                format!(
+                    "runs {name}({})",
+                    shorten_name(&message.args, 2 * MAX_SHOWN)
+                )
             }
             Cause::Timer if name.is_empty() => "runs a timer".into(),
             Cause::Timer => format!("runs {}() on a timer", shorten(name, MAX_SHOWN)),
@@ -105,31 +109,61 @@ impl Step {
         }
     }
 
+    /// Names the line of an effect, unless it is in a short function that the step has called directly.
+    pub fn at_line(&self, line: Option<u32>) -> String {
+        let span = self.outcome.trail.span;
+        let short = span.filter(|(first, last)| last - first < SHORT_FUNCTION);
+        line.filter(|line| short.is_none_or(|(first, last)| !(first..=last).contains(line)))
+            .map_or_else(String::new, |line| format!(" (line {line})"))
+    }
+
     /// Describes the step's [effects](Step::effects) and its messages, in one text.
     pub fn effects_and_sends(&self, program: &Program) -> String {
-        let broadcasts = self.messages.chunk_by(|(_, one), (_, other)| one == other);
+        // The messages of calls differ in their ids.
+        let broadcasts = self.messages.chunk_by(|(_, one), (_, other)| {
+            (&one.name, &one.args, one.line) == (&other.name, &other.args, other.line)
+        });
         let sends = broadcasts.map(|same| {
             let recipients = Vec::from_iter(same.iter().map(|(to, _)| program.name(*to)));
-            // If the line that sends is above the handler, it is in a function that the handler has called, so name
-            // that line.
-            let is_elsewhere =
-                |line: &u32| self.handler.as_ref().is_some_and(|(_, start)| line < start);
-            let line = same[0]
-                .1
-                .line
-                .filter(is_elsewhere)
-                .map(|line| format!(" (line {line})"));
+            let message = &same[0].1;
+            // No line sends the result of a call.
+            let line = self.at_line(message.line.or(self.outcome.return_line));
             format!(
-                "sends {} to {}{}",
-                same[0].1.label(MAX_SHOWN),
-                list(&recipients),
-                line.unwrap_or_default()
+                "sends {} to {}{line}",
+                message.label(MAX_SHOWN),
+                list(&recipients)
             )
         });
         let all = Vec::from_iter(self.effects().into_iter().chain(sends));
-        match self.outcome.return_line.filter(|_| all.is_empty()) {
-            Some(line) => format!("returns at line {line}"),
-            None => all.join("; "),
+        if all.is_empty() { self.traces() } else { all }.join("; ")
+    }
+
+    /// Describes what a step without a visible effect has run: a write, and an early exit.
+    pub fn traces(&self) -> Vec<String> {
+        let mutation = self.outcome.trail.mutation.iter();
+        let writes = mutation.map(|(name, line)| format!("writes to {name} (line {line})"));
+        writes.chain(self.exit()).collect()
+    }
+
+    /// Says where the step has left its function or its loop, unless that has run to its end.
+    pub fn exit(&self) -> Option<String> {
+        let verb = if self.outcome.trail.continues {
+            "continues"
+        } else {
+            "returns"
+        };
+        Some(format!("{verb} at line {}", self.outcome.return_line?))
+    }
+
+    /// Returns the changed parts of the variables. A restart changes whole variables.
+    pub fn changed_paths(&self) -> Vec<Change> {
+        match self.cause {
+            Cause::Restart => self
+                .changes
+                .iter()
+                .map(|(name, text)| (name.clone(), text.clone(), None))
+                .collect(),
+            _ => self.outcome.trail.paths.clone(),
         }
     }
 
@@ -139,7 +173,12 @@ impl Step {
             Property::Assertion => format!("the assertion in line {} fails", it.line),
             _ => format!("line {} throws", it.line),
         });
-        describe_changes(self.changes.iter().map(|(name, text)| (name, text)))
+        let paths = self.changed_paths();
+        let by_line = paths.chunk_by(|one, next| self.at_line(one.2) == self.at_line(next.2));
+        let changes =
+            Vec::from_iter(by_line.map(|same| describe_changes(same) + &self.at_line(same[0].2)));
+        (!changes.is_empty())
+            .then(|| changes.join(", "))
             .into_iter()
             .chain(self.decisions())
             .chain(failure)
@@ -174,17 +213,15 @@ impl Step {
     }
 }
 
-fn describe_changes<'a>(
-    changes: impl IntoIterator<Item = (&'a String, &'a String)>,
-) -> Option<String> {
-    let changes = changes.into_iter().map(|(name, text)| {
+fn describe_changes(changes: &[Change]) -> String {
+    let changes = changes.iter().map(|(path, text, _)| {
         format!(
             "{} = {}",
-            shorten(name, MAX_SHOWN),
+            shorten_name(path, MAX_SHOWN),
             shorten_name(text, MAX_SHOWN)
         )
     });
-    Some(Vec::from_iter(changes).join(", ")).filter(|text| !text.is_empty())
+    Vec::from_iter(changes).join(", ")
 }
 
 /// Describes consecutive ticks in one sentence, with the final values of the variables that they change.
@@ -197,12 +234,19 @@ pub fn describe_ticks(program: &Program, ticks: &[(ProcessId, &Step)]) -> String
             2 => "twice".into(),
             count => format!("{count} times"),
         };
-        let changes = own()
-            .flat_map(|(_, step)| &step.changes)
-            .map(|(name, text)| (name, text));
-        let changes = describe_changes(IndexMap::<_, _, DefaultHashBuilder>::from_iter(changes));
-        let changes = changes.map(|text| format!(": {text}")).unwrap_or_default();
-        Some(format!("{} ticks {times}{changes}", program.name(process)))
+        let mut changes: Vec<Change> = Vec::new();
+        for change in own().flat_map(|(_, step)| step.changed_paths()) {
+            changes.retain(|earlier| earlier.0 != change.0);
+            changes.push(change);
+        }
+        let (colon, changes) = (
+            if changes.is_empty() { "" } else { ": " },
+            describe_changes(&changes),
+        );
+        Some(format!(
+            "{} ticks {times}{colon}{changes}",
+            program.name(process)
+        ))
     };
     Vec::from_iter(program.ids().filter_map(of_process)).join("; ")
 }

@@ -51,6 +51,7 @@ pub use activity::Activity;
 use calibration::Calibration;
 pub use calibration::EarlyStall;
 use gaps::Gaps;
+pub use kind::kind_of as message_kind;
 pub use limits::Limits;
 pub use report::TestReport;
 use shrink::Shrinker;
@@ -81,6 +82,8 @@ pub struct Test {
     calibration: OnceCell<Result<Calibration, ProgramError>>,
     has_started: bool,
     early_stall: Option<EarlyStall>,
+    /// The run without faults, if it has stalled.
+    pub(crate) without_faults: Option<Counterexample>,
     gaps: Gaps,
     /// The number of steps that had run when the violation was found.
     found_after: Option<u64>,
@@ -132,6 +135,7 @@ impl Test {
             calibration: OnceCell::new(),
             has_started: false,
             early_stall: None,
+            without_faults: None,
             gaps: Gaps::default(),
             found_after: None,
             is_stopped: false,
@@ -203,6 +207,7 @@ impl Test {
                 ..
             } = self.calibration()?
         {
+            let stall = self.replay(stall, &sizes.usual)?;
             let Counterexample {
                 property,
                 cause,
@@ -210,7 +215,7 @@ impl Test {
                 advice,
                 scenario,
                 ..
-            } = self.replay(stall, &sizes.usual)?;
+            } = self.without_faults.insert(stall).clone();
             self.early_stall = Some(EarlyStall {
                 property,
                 cause,

@@ -3,6 +3,7 @@
 use paxos_program::{Bounds, Check, ProgramFile, Property, QuickJs, TestReport};
 use serde_json::json;
 
+use super::styles::style;
 use super::{check, sample, test};
 
 fn case(name: &str) -> String {
@@ -39,7 +40,10 @@ fn a_run_without_faults_fails_before_any_search() {
     let unused = "`receiveAccept` (line 13) and `receiveAccepted` (line 14) never ran";
     assert_mentions(
         Some(&stall.cause),
-        &["after P runs receivePromise(1)", unused],
+        &[
+            "`receivePromise` (line 12) runs 3 times, but sends and decides nothing",
+            unused,
+        ],
     );
 }
 
@@ -47,7 +51,7 @@ fn a_run_without_faults_fails_before_any_search() {
 fn a_handler_that_ignores_every_message_is_named() {
     assert_mentions(
         stalled(&case("course5-le")).diagnosis.as_deref(),
-        &["`receiveAsk` (line 23) gets 3 messages, and does nothing"],
+        &["`receiveAsk` (line 23) runs 3 times, but sends and decides nothing"],
     );
 }
 
@@ -57,7 +61,9 @@ fn a_handler_that_returns_early_is_shown_with_its_return() {
     let report = stalled(&edited("paxos", "  if (n >= promised) {", guard));
     assert_mentions(
         report.diagnosis.as_deref(),
-        &["`receiveAccept` (line 37) gets 3 messages, and does nothing. It returns at line 38."],
+        &[
+            "`receiveAccept` (line 37) runs 3 times, but sends and decides nothing. It returns at line 38.",
+        ],
     );
     let last = &report.trace.last().unwrap().says;
     assert!(last.ends_with(": returns at line 38"), "{last}");
@@ -69,7 +75,7 @@ fn a_helper_that_returns_is_not_taken_for_its_caller() {
         function propose(value) { send(acceptors, 'Ask', 1); }
         function receiveAsk(n) { if (!isOld(n)) learn(n); }";
     let diagnosis = stalled(source).diagnosis.unwrap();
-    assert!(diagnosis.ends_with("does nothing."), "{diagnosis}");
+    assert!(diagnosis.ends_with("decides nothing."), "{diagnosis}");
 }
 
 /// Returns the advice on a program that is made to fail at once.
@@ -106,16 +112,6 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
             r#"`"leader"` (line 21) appears only in comparisons, while line 62 has `"leadr"`"#,
         ),
         (
-            "votes.add(sender);\n  if (!isMajority(votes.size))",
-            "votes.add(sender); console.log(votes.length, disk.trem);\n  if (!isMajority(votes.length))",
-            "`votes.length` (line 61) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",
-        ),
-        (
-            "isMajority(votes.size)",
-            "isMajority(votes.length)",
-            "`votes.length` (line 61) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",
-        ),
-        (
             r#"  role = "candidate";"#,
             r#"  role = "candidaet";"#,
             r#"`"candidate"` (line 59) appears only in comparisons, while line 33 has `"candidaet"`"#,
@@ -128,6 +124,124 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
     ] {
         assert_eq!(advice_on(&edited("raft", old, new)), [advice]);
     }
+}
+
+#[test]
+fn the_wrong_count_of_a_collection_is_reported_once_it_is_read() {
+    let hint = "is undefined: a `Set` or a `Map` has `size`, and an array has `length`";
+    let raft = edited("raft", "isMajority(votes.size)", "isMajority(votes.length)");
+    assert_eq!(
+        stalled(&raft).advice,
+        [format!("`votes.length` (line 61) {hint}")]
+    );
+    assert_eq!(
+        stalled(&case("ex2-length-resend")).advice,
+        [format!("`voters[value].length` (line 21) {hint}")]
+    );
+}
+
+#[test]
+fn a_stall_without_faults_outranks_one_after_a_crash() {
+    let bounds = json!({"property": "all", "proposals": 1, "proposers": 1, "steps": 1_000});
+    let report = check(&case("ex2-length-resend"), &bounds).unwrap();
+    assert_eq!(report.property, "termination");
+    assert_mentions(report.diagnosis.as_deref(), &["`receiveVote` (line 18)"]);
+}
+
+#[test]
+fn a_wrapper_is_followed_to_the_return_that_acts() {
+    let diagnosis = stalled(&case("classes")).diagnosis.unwrap();
+    assert_mentions(
+        Some(&diagnosis),
+        &[
+            "`receivePromise` (line 51) runs 3 times",
+            "It returns at line 14.",
+        ],
+    );
+    assert!(!diagnosis.contains("repeats"), "{diagnosis}");
+}
+
+#[test]
+fn a_gap_in_the_log_is_the_diagnosis() {
+    let report = test(&style("services-leaves-gap"), &json!({"steps": 30_000})).unwrap();
+    let diagnosis = report.diagnosis.unwrap();
+    assert!(
+        diagnosis.ends_with(" committed, but slot 1 never is."),
+        "{diagnosis}"
+    );
+    assert!(report.retries.last().unwrap().says.contains("commits"));
+}
+
+#[test]
+fn a_command_that_is_committed_but_not_answered_is_the_diagnosis() {
+    let source = "function request(command) { commit(command.id, command); if (command.id < 0) reply(command); }";
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &["commits that command for slot 1, but no server replies"],
+    );
+}
+
+/// Returns what the second call of `propose` does, in a program that has this state and this function.
+fn second_step(program: &str) -> String {
+    let source = format!(
+        "{program}\nlet calls = 0; function propose() {{ if (calls++) act(), setTimeout(() => assert(false), 1); }} const receiveNote = () => {{}};"
+    );
+    let report = test(&source, &json!({"proposers": 1, "steps": 500})).unwrap();
+    let says = &report.trace[1].says;
+    says.split_once(": ")
+        .unwrap()
+        .1
+        .replace(", calls = 2", "")
+        .replace("calls = 2; ", "")
+}
+
+#[test]
+fn a_step_shows_the_parts_that_it_changes_and_their_lines() {
+    let long = r#"{ name: "a text that makes this value too long to be shown whole" }"#;
+    for (program, expected) in [
+        (
+            format!("let state = {{ a: {long}, mode: 1, z: {long} }};\nconst lead = s => ({{ ...s, mode: 2 }});\nconst act = () => {{ state = lead(state); }};"),
+            "state.mode = 2 (line 2)",
+        ),
+        (
+            format!("const log = [{long}, {{ term: 1 }}, 3];\nfunction act() {{\nlog[1].term = 2; log.pop(); }}"),
+            "log[1] = {term: 2}, log.length = 2 (line 3)",
+        ),
+        (
+            format!("const wal = new Map([[1, {long}], [2, 0]]);\nconst act = () => wal.delete(2) && wal.set(3, 7);"),
+            "wal.get(3) = 7, wal.get(2) = undefined (line 2)",
+        ),
+        (
+            "const tell = tag => send(me, 'Note', { tag });\nfunction* run() {\nyield tell('ping'); }\nconst act = () => run().next();".into(),
+            r#"sends Note({tag: "ping"}) to P (line 3)"#,
+        ),
+    ] {
+        assert_eq!(second_step(&program), expected);
+    }
+    let mut run = super::playback(&case("hidden-change")).unwrap();
+    let first = std::iter::from_fn(|| run.step().unwrap())
+        .flatten()
+        .next()
+        .unwrap();
+    assert!(
+        first.text.ends_with(r#": state.mode = "leader""#),
+        "{first:?}"
+    );
+}
+
+#[test]
+fn a_write_to_hidden_state_is_not_called_nothing() {
+    let source = "function* run() { const seen = new Set();
+          for (;;) { const mail = yield;
+            seen.add(mail);
+            if (mail) continue;
+            learn(mail); } }
+        const actor = run(); actor.next();
+        const propose = value => send(learners, 'Mail', value), receiveMail = mail => void actor.next(mail);";
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &["writes to `seen` (line 3). It continues at line 4."],
+    );
 }
 
 #[test]
@@ -146,7 +260,8 @@ fn correct_names_are_not_taken_for_typos() {
         "answers/ballots",
         "found-but-silent",
         "nack-retry",
-        "../styles/tick-fig8",
+        "../styles/tick-fixed",
+        "../styles/reducer-raft",
     ];
     for name in examples.iter().map(String::as_str).chain(others) {
         assert_eq!(advice_on(&sample(&format!("{name}.js"))), [""; 0], "{name}");
@@ -205,7 +320,10 @@ fn a_retry_that_returns_at_once_is_named() {
     let bounds = json!({"steps": 12_000, "property": "progress", "proposals": 1});
     assert_mentions(
         test(&source, &bounds).unwrap().diagnosis.as_deref(),
-        &["`propose` (line 7) does nothing. It returns at line 8."],
+        &[
+            "`propose` (line 7) runs",
+            "but sends and decides nothing. It returns at line 8.",
+        ],
     );
 }
 
@@ -229,7 +347,7 @@ fn a_result_is_traced_to_the_called_handler_even_if_that_awaits() {
         function receiveCheck() { return false; }";
     assert_mentions(
         stalled(source).diagnosis.as_deref(),
-        &["That result comes from `receiveAsk` (line 6). The caller changes `tries`."],
+        &["That result comes from `receiveAsk` (line 6). The caller changes `tries` (line 3)."],
     );
 }
 

@@ -155,3 +155,41 @@ fn run_shows_an_answer_with_timers_at_work_once_it_has_passed() {
     user.code(CodeAction::Run);
     user.wait_until("a value is learned", |it| it.learned().is_some());
 }
+
+/// Checks an answer to the second exercise, and returns the verdict's kind and text.
+fn check_majorities(source: &str) -> (&'static str, String) {
+    let mut user = example("majorities");
+    user.code(CodeAction::Edited(source.into(), None));
+    user.code(CodeAction::Settle);
+    user.check()
+}
+
+#[test]
+fn an_acceptor_that_does_not_repeat_its_vote_is_named_and_the_task_asks_for_that() {
+    let (kind, text) = check_majorities(include_str!(
+        "../../../../tests/programs/debugging/ex2-ok.js"
+    ));
+    assert_eq!(kind, "violated");
+    assert!(
+        text.contains("`receiveAsk` (line 11)") && text.contains("returns at line 12"),
+        "{text}"
+    );
+    assert!(
+        catalog()
+            .get("majorities")
+            .unwrap()
+            .summary
+            .contains("must repeat its vote")
+    );
+}
+
+#[test]
+fn the_verdict_without_faults_is_not_replaced_by_one_with_a_crash() {
+    let (_, text) = check_majorities(include_str!(
+        "../../../../tests/programs/debugging/ex2-length-resend.js"
+    ));
+    assert!(
+        text.contains("`voters[value].length`") && text.contains("`receiveVote` (line 18)"),
+        "{text}"
+    );
+}

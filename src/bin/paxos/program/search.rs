@@ -4,13 +4,13 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use paxos_playground::base::shorten;
-use paxos_program::{Bounds, ProgramError, TraceStep};
+use paxos_program::{Bounds, Playback, ProgramError, ProgramFile, QuickJs, TraceStep};
 
 use crate::file::save;
 use crate::options::{Parser, number, seed, small};
 use crate::screen::print;
 
-/// The bounds that only programs have.
+/// The options that only programs have.
 #[derive(clap::Args)]
 pub struct ProgramOptions {
     /// number of servers, for a program that uses them (default: 3)
@@ -37,6 +37,9 @@ pub struct ProgramOptions {
     /// virtual milliseconds allowed for progress (default: 40 of the program's timeouts, at least 20000)
     #[arg(long, value_name = "ms", value_parser = Parser::new(small))]
     patience: Option<u32>,
+    /// also print the counterexample as a sequence diagram
+    #[arg(long, conflicts_with = "json")]
+    diagram: bool,
 }
 
 impl ProgramOptions {
@@ -51,10 +54,27 @@ impl ProgramOptions {
             ("steps", self.steps.is_some()),
             ("seed", self.seed.is_some()),
             ("patience", self.patience.is_some()),
+            ("diagram", self.diagram),
         ];
         options
             .into_iter()
             .filter_map(|(name, is_given)| is_given.then_some(name))
+    }
+
+    /// Draws a counterexample as text, if `--diagram` asks for that. If it cannot be drawn, the text says why.
+    pub fn diagram(&self, scenario: Option<&str>) -> String {
+        let draw = |scenario| {
+            let file = ProgramFile::parse("the counterexample", scenario)?;
+            let program = file.load(QuickJs::start())?;
+            let mut playback = Playback::new(file, program, Playback::EVENTS)?;
+            playback.finish()?;
+            playback.export("text")
+        };
+        match scenario.filter(|_| self.diagram).map(draw) {
+            Some(Ok(file)) => format!("\n{}", file.text),
+            Some(Err(why)) => format!("\nno diagram: {why}\n"),
+            None => String::new(),
+        }
     }
 
     pub fn bounds(&self, acceptors: Option<u32>, property: Option<&str>) -> Bounds {
@@ -118,9 +138,7 @@ pub fn explanation(
     let mut text = String::new();
     write_steps(&mut text, trace, 1);
     text.extend(cause.map(|cause| format!("\n{cause}\n")));
-    text.extend(
-        (!retries.is_empty()).then_some("The retries, without steps that repeat earlier ones:\n"),
-    );
+    text.extend((!retries.is_empty()).then_some("Selected steps of the retries:\n"));
     write_steps(&mut text, retries, trace.len() + 1);
     text.extend((!advice.is_empty()).then_some("\nsuggestions:\n"));
     text.extend(advice.iter().map(|advice| format!("  {advice}\n")));

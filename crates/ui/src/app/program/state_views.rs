@@ -120,7 +120,8 @@ pub fn condition(_: &Setup, cluster: &Cluster, id: ProcessId, process: &Process)
         .node
         .variables
         .iter()
-        .filter(|it| process.up && !used.contains(&it.as_ref()));
+        .flat_map(|it| it.rows())
+        .filter(|it| process.up && !used.contains(it));
     let unused = Vec::from_iter(unused.map(|it| item(&it.name, &it.text)));
     html! {
         <>

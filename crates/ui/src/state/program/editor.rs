@@ -184,6 +184,14 @@ impl Page {
                 .iter()
                 .map(|(_, it)| it.line)
                 .chain(learns)
+                .chain(
+                    step.outcome
+                        .trail
+                        .paths
+                        .iter()
+                        .map(|it| it.2)
+                        .filter(|&it| !step.at_line(it).is_empty()),
+                )
                 .chain([step.outcome.return_line])
                 .flatten()
                 .collect();
