@@ -29,7 +29,7 @@ const test = (source, seed, steps) =>
   });
 
 /**
- * Tests each case, and prints one row for all. A miss or a false alarm is named on standard error.
+ * Tests each case, and prints one row for all. A miss is named on standard error, and a false alarm is an error.
  * @param {string} group
  * @param {Case[]} cases
  */
@@ -45,7 +45,8 @@ async function measure(group, cases) {
         throw new Error(`${name}, seed ${seed}: ${report.verdict}`);
       const isFound = report.verdict === 'violated' && !(isUnsafe && report.property === 'progress');
       if (isFound) found.push(report);
-      if (violates && isFound === (violates === 'nothing')) console.error(`${name}, seed ${seed}: ${report.verdict}`);
+      if (isFound && violates === 'nothing') throw new Error(`${name} is correct, but violates ${report.property}`);
+      if (!isFound && violates && violates !== 'nothing') console.error(`${name}, seed ${seed}: missed`);
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));

@@ -254,9 +254,7 @@ fn describe_delivery(request: Option<&Traced>, last: &Step) -> String {
     } else {
         "sends a message"
     };
-    let effect = list(&Vec::from_iter(
-        changes(last).into_iter().chain([sends.into()]),
-    ));
+    let effect = changes(last).map_or(sends.into(), |changes| format!("{changes}, and {sends}"));
     // A refusal repeats because of the condition under which its sender has returned.
     let refusal = request.and_then(|Traced { step, .. }| {
         Some(format!(" Before that, {} {}.", named(step), step.exit()?))

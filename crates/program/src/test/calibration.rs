@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use super::calm::Calm;
 use super::limits::Limits;
+use super::recovery::needs_peers;
 use super::sizes::Sizes;
 use super::tempo::Tempo;
 use super::trial::Finding;
@@ -38,11 +39,13 @@ pub struct EarlyStall {
 impl Calibration {
     pub fn of(program: &Rc<Program>, limits: &Limits) -> Result<Self, ProgramError> {
         let tempo = Tempo::measure(program)?;
-        let sizes = if limits.varies_size {
+        let mut sizes = if limits.varies_size {
             Sizes::suiting(program.clone(), tempo)
         } else {
             Sizes::only(program.clone())
         };
+        sizes.counts_restarts =
+            program.traits.takes_requests && limits.crashes > 0 && needs_peers(&sizes.usual, tempo);
         let stall = match Calm::without_faults(&sizes.usual, limits, tempo) {
             Some(calm) => Finding::of_stall(&sizes.usual, calm, limits)?,
             None => None,

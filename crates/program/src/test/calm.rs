@@ -182,6 +182,25 @@ impl Calm {
 
     /// Continues a run without faults. The messages that are in flight at that point are lost.
     pub fn play(&self, world: &mut World, properties: &[Property]) -> Result<Ending, ProgramError> {
+        let mut settling = self.begin(world, properties);
+        match self.proposing {
+            Proposing::Usual => settling.ask(),
+            Proposing::Never => settling.wait(),
+            Proposing::Steady => settling.ask_steadily(),
+        }
+    }
+
+    /// Like [`Calm::play`], but only lets the time pass.
+    pub fn idle(&self, world: &mut World) -> Result<(), ProgramError> {
+        let until = world.monitor.clock + self.patience();
+        self.begin(world, Property::ALL).settle(until).map(drop)
+    }
+
+    fn begin<'a, 'w>(
+        &'a self,
+        world: &'a mut World<'w>,
+        properties: &'a [Property],
+    ) -> Settling<'a, 'w> {
         let is_recorded = world.moves.is_some() && self.proposing != Proposing::Steady;
         let cost_limit = world.cost
             + if is_recorded {
@@ -197,7 +216,7 @@ impl Calm {
         } else {
             Queue::default()
         };
-        let mut settling = Settling {
+        Settling {
             calm: self,
             overdue: world.monitor.clock + self.patience.unwrap_or(self.allowance(5 * TIMEOUTS)),
             world,
@@ -207,11 +226,6 @@ impl Calm {
             seen,
             cost_limit,
             max_in_flight: MAX_IN_FLIGHT,
-        };
-        match self.proposing {
-            Proposing::Usual => settling.ask(),
-            Proposing::Never => settling.wait(),
-            Proposing::Steady => settling.ask_steadily(),
         }
     }
 

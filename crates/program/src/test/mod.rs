@@ -25,6 +25,7 @@ mod mix;
 mod nemesis;
 mod queue;
 mod random;
+mod recovery;
 mod reigns;
 mod report;
 mod setting;

@@ -129,6 +129,10 @@ impl Test {
                 "Progress was not tested (use --property progress).",
             ),
             (
+                self.calibration()?.sizes.counts_restarts,
+                super::recovery::LEFT_OUT,
+            ),
+            (
                 self.file.has_scenario,
                 "The scenario's script and network were not used.",
             ),

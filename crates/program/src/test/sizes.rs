@@ -21,6 +21,8 @@ pub struct Sizes {
     pub larger: Option<Rc<Program>>,
     /// Why a size is left out, as a sentence.
     pub left_out: Option<&'static str>,
+    /// Whether a restarted server counts among the failed ones.
+    pub counts_restarts: bool,
 }
 
 /// Returns whether the first `up` servers decide while the others are down.
@@ -41,6 +43,7 @@ impl Sizes {
             usual,
             larger: None,
             left_out: None,
+            counts_restarts: false,
         }
     }
 

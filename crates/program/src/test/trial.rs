@@ -6,6 +6,7 @@ use super::calm::{Calm, Ending, Proposing, TIMEOUTS};
 use super::gaps::Gaps;
 use super::limits::Limits;
 use super::random::Random;
+use super::recovery::within_minority;
 use super::setting::Setting;
 use super::sizes::Sizes;
 use super::strategy::Strategy;
@@ -107,16 +108,18 @@ impl Trial {
             finding: Finding::of_safety(&world, limits, seed),
         };
         faults.activity.runs = 1;
-        let Some(&(property, ..)) =
-            liveness.filter(|_| wants_calm && faults.finding.is_none() && played.is_some())
-        else {
+        let calm = liveness.filter(|_| wants_calm && faults.finding.is_none() && played.is_some());
+        let calm = calm.map(|&(property, ..)| draw_calm(&world, property, &mut setting));
+        let Some(calm) = calm.and_then(|calm| match sizes.counts_restarts {
+            true => within_minority(calm, &world),
+            false => Some(calm),
+        }) else {
             return Ok(Self {
                 faults,
                 calm: Part::default(),
                 gaps,
             });
         };
-        let calm = draw_calm(&world, property, &mut setting);
         // A proposer that must retry by itself needs a proposal before the calm.
         if calm.proposing == Proposing::Never && !world.is_proposing(calm.asked[0]) {
             world.take(Action::Propose(calm.asked[0], calm.value.clone()))?;
@@ -317,29 +320,6 @@ impl Finding {
         Ok(world.violation(&ends))
     }
 
-    /// Warns that a stall needs a restart, because a protocol may count a recovering server as failed.
-    fn unrecovered(&self, program: &Program, calm: &Calm) -> String {
-        let has_restarted = |&id: &_| {
-            !calm.down.contains(&id)
-                && self
-                    .steps
-                    .iter()
-                    .any(|(_, action)| *action == Action::Restart(id))
-        };
-        let restarted = Vec::from_iter(program.ids().filter(has_restarted));
-        let Some((first, others)) = restarted.split_first() else {
-            return String::new();
-        };
-        let Some(&other) = calm.down.iter().chain(others).next() else {
-            return String::new();
-        };
-        let (other, first) = (program.name(other), program.name(*first));
-        format!(
-            " {other} may have been stopped before {first} had recovered from its restart. If your protocol counts a \
-             recovering server as failed, this run has too many faults (use --crashes 0)."
-        )
-    }
-
     /// Converts the run to a schedule for the simulator.
     pub fn schedule(&self, program: &Program) -> Result<Schedule, ProgramError> {
         let mut world = World::start(program, self.seed, self.agreement)?;
@@ -380,9 +360,10 @@ impl Finding {
                 length = total;
             }
         }
-        let cause = self.calm.as_ref().and_then(|calm| {
-            Some(calm.stall(program, has_faults)? + &self.unrecovered(program, calm))
-        });
+        let cause = self
+            .calm
+            .as_ref()
+            .and_then(|calm| calm.stall(program, has_faults));
         Ok(Schedule {
             property: self.property,
             seed: self.seed,

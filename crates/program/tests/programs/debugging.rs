@@ -310,7 +310,7 @@ fn a_rare_reply_is_not_blamed_for_the_usual_one() {
     let source = sample("retry-on-refusal.js").replace("k >= np", "k > np");
     assert_mentions(
         stalled(&source).diagnosis.as_deref(),
-        &["P sends Accept(30, ", "sends Reject(30, 30)"],
+        &["P sends Accept(10, ", "sends Reject(10, 10)"],
     );
 }
 

@@ -97,6 +97,21 @@ fn every_style_gets_its_verdict() {
 }
 
 #[test]
+fn a_recovering_server_counts_as_failed_only_if_it_can_recover() {
+    let report = tested("vr-recovery", &json!({"steps": 10_000}));
+    assert_eq!(report.verdict, "passed");
+    assert_says(&report.about.says, "needs the others to recover");
+    let never_recovers = style("vr-recovery").replace(r#""RecoveryResponse""#, r#""Ignored""#)
+        + "function receiveIgnored() {}";
+    assert_eq!(
+        test(&never_recovers, &json!({"steps": 10_000}))
+            .unwrap()
+            .property,
+        "progress"
+    );
+}
+
+#[test]
 fn every_edit_applies() {
     for Style {
         name, file, edits, ..
