@@ -27,6 +27,7 @@ mod process_knowledge;
 mod protocol_boundary;
 mod quiz;
 mod refinement;
+mod rule_lists;
 mod rules;
 mod sandbox_layout;
 mod scenario_files;

@@ -7,7 +7,8 @@
 use paxos_playground::checker::{
     Action, Limits, Model, ModelNames, Property, Symmetry, Verdict, check,
 };
-use paxos_playground::protocol::single::{Amnesia, Invariant, Mutation, Mutations};
+use paxos_playground::protocol::rule::Rule;
+use paxos_playground::protocol::single::{Amnesia, Invariant, Mutations};
 use paxos_playground::question::replay;
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::{Cluster, Command, Millis, PROCESS_LIMIT};
@@ -56,9 +57,9 @@ fn check_and_replay_with_names(model: &Model, model_names: &ModelNames) -> bool 
 
 #[test]
 fn every_unsafe_rule_has_a_counterexample_that_replays() {
-    for mutation in Mutation::ALL {
+    for mutation in Rule::ALL {
         let broken = |ballots| Model {
-            mutations: Mutations::of([mutation]),
+            mutations: Mutations::of_rules([mutation]),
             ..Model::new(3, 2, ballots)
         };
         // Symmetry reduction makes it much faster to show that a rule is harmless.
@@ -70,14 +71,7 @@ fn every_unsafe_rule_has_a_counterexample_that_replays() {
             };
             check(&alike, Limits::default()).unwrap().verdict != Verdict::Holds
         };
-        // None of these violates agreement: the first two affect only learners, and `FirstVoteOnly` only prevents
-        // progress.
-        let harmless = [
-            Mutation::LearnerAddsBallots,
-            Mutation::OneVoteLearns,
-            Mutation::FirstVoteOnly,
-        ];
-        let is_harmful = !mutation.is_variant() && !harmless.contains(&mutation);
+        let is_harmful = mutation.ballots(Invariant::Agreement).is_some();
         let max_ballots = if is_harmful || is_long_run() { 3 } else { 2 };
         let found = (1..=max_ballots)
             .any(|ballots| is_violated(&broken(ballots)) && check_and_replay(&broken(ballots)));
@@ -102,16 +96,16 @@ fn non_intersecting_quorums_have_a_counterexample_that_replays() {
 #[test]
 fn counterexamples_of_every_invariant_replay() {
     let mut found = 0;
-    for mutation in Mutation::ALL {
+    for mutation in Rule::ALL {
         for invariant in Invariant::ALL {
             // Models with amnesia have many more states, so they get only two acceptors.
             for acceptors in [2, 3] {
-                let forgets = !Mutations::of([mutation]).amnesia().is_none();
+                let forgets = !Mutations::of_rules([mutation]).amnesia().is_none();
                 if forgets && acceptors == 3 {
                     continue;
                 }
                 let mut model = Model::new(acceptors, 2, 2);
-                model.mutations = Mutations::of([mutation]);
+                model.mutations = Mutations::of_rules([mutation]);
                 model.property = Property::One(invariant);
                 found += u32::from(check_and_replay(&model));
             }
@@ -141,14 +135,14 @@ fn unsafe_accepts_with_non_intersecting_quorums_replay() {
 
 #[test]
 fn counterexamples_with_two_broken_rules_replay() {
-    for first in Mutation::ALL {
-        for second in Mutation::ALL.into_iter().filter(|&second| second > first) {
+    for first in Rule::ALL {
+        for second in Rule::ALL.into_iter().filter(|&second| second > first) {
             // With `StalePromise` one proposer owns all ballots, so there is no second proposer to share a ballot with.
-            if (first, second) == (Mutation::SharedBallots, Mutation::StalePromise) {
+            if (first, second) == (Rule::SharedBallots, Rule::StalePromise) {
                 continue;
             }
             let mut model = Model::new(3, 2, 2);
-            model.mutations = Mutations::of([first, second]);
+            model.mutations = Mutations::of_rules([first, second]);
             check_and_replay(&model);
         }
     }
@@ -156,13 +150,9 @@ fn counterexamples_with_two_broken_rules_replay() {
 
 #[test]
 fn counterexamples_replay_with_symmetry_and_fixed_values() {
-    for mutation in [
-        Mutation::SharedBallots,
-        Mutation::OwnValueAlways,
-        Mutation::Amnesia,
-    ] {
+    for mutation in [Rule::SharedBallots, Rule::OwnValueAlways, Rule::Amnesia] {
         let mut model = Model::new(3, 2, 2);
-        model.mutations = Mutations::of([mutation]);
+        model.mutations = Mutations::of_rules([mutation]);
         model.symmetry.acceptors = true;
         model.symmetry.values = true;
         assert!(check_and_replay(&model), "{mutation:?}");
@@ -175,7 +165,7 @@ fn counterexamples_replay_with_symmetry_and_fixed_values() {
 #[test]
 fn an_added_learner_gets_an_unused_name_and_process_id() {
     let mut model = Model::new(3, 2, 2);
-    model.mutations = Mutations::of([Mutation::LearnerAddsBallots]);
+    model.mutations = Mutations::of_rules([Rule::LearnerAddsBallots]);
     model.property = Property::One(Invariant::LearnedImpliesChosen);
     let mut model_names = ModelNames::usual(&model);
     model_names.acceptors[0] = "L".into();
@@ -290,7 +280,7 @@ fn a_message_received_twice_is_duplicated_before_its_first_delivery() {
 #[test]
 fn an_acceptor_that_forgets_restarts_before_the_next_step() {
     let mut model = Model::new(3, 2, 2);
-    model.mutations = Mutations::of([Mutation::Amnesia]);
+    model.mutations = Mutations::of_rules([Rule::Amnesia]);
     let lost = Amnesia::ALL;
     let trace = [VOTED[0], VOTED[1], Action::Forget { acceptor: 0, lost }];
     let played = replay(
@@ -332,7 +322,7 @@ fn an_impossible_step_is_reported_with_its_number() {
 #[test]
 fn a_shared_ballot_gets_a_uniquely_named_proposer_for_each_value() {
     let mut model = Model::new(3, 2, 2);
-    model.mutations = Mutations::of([Mutation::SharedBallots]);
+    model.mutations = Mutations::of_rules([Rule::SharedBallots]);
     let names = |trace: &[Action]| {
         let model_names = ModelNames::usual(&model);
         let played = replay(&model, trace, Invariant::Agreement, &model_names).unwrap();

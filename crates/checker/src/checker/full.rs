@@ -21,6 +21,7 @@ mod numbers;
 mod symmetry;
 
 use crate::base::Amnesia;
+use crate::protocol::rule::Rule;
 use crate::protocol::single::Acceptor;
 use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations};
 
@@ -107,14 +108,8 @@ impl<K: Key> Full<K> {
             block += width;
             Field { at, width }
         };
-        // Only these mutations let a promise report a vote from a ballot above the promised one, so only they need
-        // report bits for all ballots.
-        let above = [
-            Mutation::AcceptKeepsPromise,
-            Mutation::KeepsHighestVote,
-            Mutation::AnswersAnyPrepare,
-        ];
-        let above = above.iter().any(|&mutation| mutations.has(mutation));
+        // Only a rule that lets a promise report a higher vote needs report bits for all ballots.
+        let above = mutations.rules().any(Rule::reports_higher_votes);
         let equal = u32::from(mutations.has(Mutation::AnswersEqualPrepare));
         // The number of ballots whose votes a promise for `ballot` can report. The promise's field has one bit for each
         // of those ballots and each value, and one more bit for reporting no vote.

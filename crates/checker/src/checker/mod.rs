@@ -121,6 +121,8 @@ pub use reconfiguration::{
     SlotProposal,
 };
 pub use search::{Limits, Outcome, Progress, Search, Stop, Verdict};
+#[doc(hidden)]
+pub use vacuous::Vacuity;
 pub use vacuous::Vacuous;
 pub use wanted::{Fair, Term, Wanted};
 pub use worker::Part;

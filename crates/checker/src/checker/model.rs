@@ -272,7 +272,9 @@ impl Model {
                     | Mutation::OneVoteLearns
             )
         };
-        self.mutations.iter().all(is_supported)
+        self.mutations
+            .rules()
+            .all(|rule| rule.released().is_some_and(is_supported))
     }
 
     /// Returns the bit set of the values that a ballot may propose if no vote is reported.

@@ -11,19 +11,20 @@ mod monitor;
 mod symmetry;
 mod unpacked;
 
-use crate::protocol::{Mutation, Mutations};
+use crate::protocol::Mutations;
+use crate::protocol::rule::Rule;
 
 use super::model::Model;
 
-fn breaking(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) -> Model {
+fn breaking(mutations: &[Rule], acceptors: u32, values: u32, ballots: u32) -> Model {
     Model {
-        mutations: Mutations::of(mutations.iter().copied()),
+        mutations: Mutations::of_rules(mutations.iter().copied()),
         ..Model::new(acceptors, values, ballots)
     }
 }
 
 /// Returns every subset of `mutations` with at most two members.
-fn up_to_two(mutations: &[Mutation]) -> Vec<Vec<Mutation>> {
+fn up_to_two(mutations: &[Rule]) -> Vec<Vec<Rule>> {
     let mut sets = vec![Vec::new()];
     for (index, &one) in mutations.iter().enumerate() {
         sets.push(vec![one]);
@@ -33,12 +34,12 @@ fn up_to_two(mutations: &[Mutation]) -> Vec<Vec<Mutation>> {
 }
 
 /// The mutations that the message encoding supports.
-const MESSAGE_ENCODING_MUTATIONS: [Mutation; 7] = [
-    Mutation::OwnValueAlways,
-    Mutation::LowestVote,
-    Mutation::AnyVote,
-    Mutation::PromiseHidesVote,
-    Mutation::LearnerAddsBallots,
-    Mutation::CountsMessages,
-    Mutation::OneVoteLearns,
+const MESSAGE_ENCODING_MUTATIONS: [Rule; 7] = [
+    Rule::OwnValueAlways,
+    Rule::LowestVote,
+    Rule::AnyVote,
+    Rule::PromiseHidesVote,
+    Rule::LearnerAddsBallots,
+    Rule::CountsMessages,
+    Rule::OneVoteLearns,
 ];

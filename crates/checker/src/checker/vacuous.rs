@@ -2,11 +2,12 @@
 //!
 //! For example, two values cannot be chosen if only one is proposed, a learner that miscounts cannot violate agreement,
 //! and adopting the wrong one of two votes needs three ballots. A property that holds in such a model says nothing
-//! about Paxos. This file has a table of what each *broken rule* (a deliberate bug) needs to violate each invariant,
-//! with the reasons. A test compares the table with searches of all small models.
+//! about Paxos. The table of rules says how many ballots each *broken rule* (a deliberate bug) needs to violate each
+//! invariant, and this file how other quorums change that. A test compares both with searches of all small models.
 
 use std::fmt;
 
+use crate::protocol::rule::Rule;
 use crate::protocol::{Invariant, Mutation, Mutations, ProtocolName};
 
 use super::model::{Model, Property};
@@ -74,36 +75,54 @@ impl fmt::Display for Vacuous {
                     "{property} is about ballots, and this protocol has none"
                 )
             }
-            Vacuous::Untouched(mutation, property) => {
-                let (mutation, property) = (mutation.name(), property.name());
-                write!(f, "{mutation} cannot violate {property}")
-            }
-            Vacuous::Quorums(mutation) => {
-                let name = mutation.name();
-                let why = match mutation {
-                    Mutation::AcceptKeepsPromise => {
-                        "every proposer hears from an acceptor that had promised the ballot of \
-                         its vote"
-                    }
-                    Mutation::LearnerAddsBallots | Mutation::OneVoteLearns => {
-                        "one vote is a quorum, so there is nothing to add up"
-                    }
-                    _ => "a proposer never has to choose between votes for different values",
-                };
-                write!(f, "{name} is harmless with these quorum sizes: {why}")
-            }
-            Vacuous::Ballots(mutation, ballots) => {
-                let mutation = mutation.name();
-                write!(f, "{mutation} needs {ballots} ballots to cause a violation")
-            }
+            Vacuous::Untouched(rule, property) => Vacuity::Untouched(rule.into(), property).fmt(f),
+            Vacuous::Quorums(rule) => Vacuity::Quorums(rule.into()).fmt(f),
+            Vacuous::Ballots(rule, ballots) => Vacuity::Ballots(rule.into(), ballots).fmt(f),
         }
     }
 }
 
-/// Returns whether a mutation is expected to violate safety. Safe variants are not, nor is `first-vote-only`, which
-/// only prevents progress.
-fn threatens_safety(rule: &Mutation) -> bool {
-    !rule.is_variant() && *rule != Mutation::FirstVoteOnly
+/// Like [`Vacuous`], for any row of the table of rules.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub enum Vacuity {
+    /// A reason that is not about one rule.
+    Model(Vacuous),
+    Untouched(Rule, Property),
+    Quorums(Rule),
+    Ballots(Rule, u32),
+}
+
+impl fmt::Display for Vacuity {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            Self::Model(why) => why.fmt(f),
+            Self::Untouched(rule, property) => {
+                write!(f, "{} cannot violate {}", rule.name(), property.name())
+            }
+            Self::Quorums(rule) => {
+                let why = match rule {
+                    Rule::AcceptKeepsPromise => {
+                        "every proposer hears from an acceptor that had promised the ballot of its vote"
+                    }
+                    Rule::LearnerAddsBallots | Rule::OneVoteLearns => {
+                        "one vote is a quorum, so there is nothing to add up"
+                    }
+                    _ => "a proposer never has to choose between votes for different values",
+                };
+                write!(
+                    f,
+                    "{} is harmless with these quorum sizes: {why}",
+                    rule.name()
+                )
+            }
+            Self::Ballots(rule, ballots) => write!(
+                f,
+                "{} needs {ballots} ballots to cause a violation",
+                rule.name()
+            ),
+        }
+    }
 }
 
 /// Returns whether this invariant exists only in Multi-Paxos, because it is about the replicated log.
@@ -123,8 +142,20 @@ enum Needs {
 }
 
 impl Model {
-    /// Returns why a passing check would prove nothing, or `None` if it would be meaningful.
+    /// Returns why a passing check would prove nothing, or `None` if it would be meaningful. It is also `None` if the
+    /// reason is a rule that [`Mutation`] lacks; a check's report covers those too.
     pub fn vacuous(&self) -> Option<Vacuous> {
+        Some(match self.vacuity()? {
+            Vacuity::Model(why) => why,
+            Vacuity::Untouched(rule, property) => Vacuous::Untouched(rule.released()?, property),
+            Vacuity::Quorums(rule) => Vacuous::Quorums(rule.released()?),
+            Vacuity::Ballots(rule, ballots) => Vacuous::Ballots(rule.released()?, ballots),
+        })
+    }
+
+    /// Like [`Model::vacuous`], for any row of the table of rules.
+    #[doc(hidden)]
+    pub fn vacuity(&self) -> Option<Vacuity> {
         // Reachability and liveness results are meaningful within any bounds.
         if matches!(self.property, Property::Reach | Property::Decides) {
             return None;
@@ -132,25 +163,27 @@ impl Model {
         if let Property::One(invariant) = self.property
             && (needs_log(invariant) || self.mutations.replaced().contains(invariant))
         {
-            return Some(Vacuous::Replaced(invariant));
+            return Some(Vacuity::Model(Vacuous::Replaced(invariant)));
         }
         match self.protocol.has_ballots() {
             true => self
                 .why_bounds_are_too_small()
+                .map(Vacuity::Model)
                 .or_else(|| self.why_rules_cannot_violate()),
-            false => self.without_ballots(),
+            false => self.without_ballots().map(Vacuity::Model),
         }
     }
 
     /// Returns a broken rule that should threaten safety, for use after a safety check has passed anyway. This covers
-    /// the cases that the table in `needs_for` does not: quorum sets, and rules that mask each other.
+    /// the cases that `needs_for` does not: quorum sets, and rules that mask each other.
     #[doc(hidden)]
-    pub fn unsafe_rule(&self) -> Option<Mutation> {
+    pub fn unsafe_rule(&self) -> Option<Rule> {
         let is_safety = matches!(self.property, Property::One(_) | Property::All);
-        self.mutations.iter().find(|rule| {
+        self.mutations.rules().find(|rule| {
             // Surviving a limited number of crashes that lose storage is a meaningful result, so skip such rules.
-            let limited = self.forgets.is_some() && !Mutations::of([*rule]).amnesia().is_none();
-            is_safety && threatens_safety(rule) && !limited
+            let limited =
+                self.forgets.is_some() && !Mutations::of_rules([*rule]).amnesia().is_none();
+            is_safety && rule.is_unsafe() && !limited
         })
     }
 
@@ -171,12 +204,19 @@ impl Model {
 
     /// Returns a broken rule that needs more ballots than the model has to violate the property, and how many it needs.
     pub fn takes_more_ballots(&self) -> Option<(Mutation, u32)> {
+        let (rule, ballots) = self.rule_that_needs_ballots()?;
+        Some((rule.released()?, ballots))
+    }
+
+    /// Like [`Model::takes_more_ballots`], for any row of the table of rules.
+    #[doc(hidden)]
+    pub fn rule_that_needs_ballots(&self) -> Option<(Rule, u32)> {
         let sized = self.promise_sets.is_empty() && self.vote_sets.is_empty();
         if !self.protocol.has_ballots() || !sized {
             return None;
         }
         self.mutations
-            .iter()
+            .rules()
             .find_map(|mutation| match self.needs(mutation) {
                 Needs::Ballots(ballots) if ballots > self.ballots => Some((mutation, ballots)),
                 _ => None,
@@ -198,7 +238,7 @@ impl Model {
         // `OneBallot`. A single ballot that can be reused is not too few, because it can get two values.
         let one_ballot = self.ballots == 1
             && !self.mutations.reuses_ballots()
-            && self.takes_more_ballots().is_none();
+            && self.rule_that_needs_ballots().is_none();
         if is_about(&[Validity]) {
             Some(Vacuous::Validity)
         } else if is_about(&[LearnedImpliesChosen]) && !adds_up {
@@ -221,15 +261,15 @@ impl Model {
     }
 
     /// Returns why the broken rules cannot violate the property in this model, or `None` if one can.
-    fn why_rules_cannot_violate(&self) -> Option<Vacuous> {
+    fn why_rules_cannot_violate(&self) -> Option<Vacuity> {
         // The table covers only quorums that are defined by their size.
         if !self.promise_sets.is_empty() || !self.vote_sets.is_empty() {
             return None;
         }
         let broken: Vec<_> = self
             .mutations
-            .iter()
-            .filter(threatens_safety)
+            .rules()
+            .filter(|rule| rule.is_unsafe())
             .map(|mutation| (self.needs(mutation), mutation))
             .collect();
         // With no broken rule, the model is real Paxos, and a passing check is meaningful.
@@ -240,20 +280,20 @@ impl Model {
         });
         // One violation is enough, so only the broken rule that needs the fewest ballots matters.
         if let Some((ballots, mutation)) = with_ballots.min() {
-            return (ballots > self.ballots).then_some(Vacuous::Ballots(mutation, ballots));
+            return (ballots > self.ballots).then_some(Vacuity::Ballots(mutation, ballots));
         }
         // No number of ballots helps, so either other quorum sizes are needed or no violation is possible.
         let with_quorums = broken.iter().find(|(needs, _)| *needs == Needs::Quorums);
         Some(match with_quorums {
-            Some(&(_, mutation)) => Vacuous::Quorums(mutation),
-            None => Vacuous::Untouched(first, self.property),
+            Some(&(_, mutation)) => Vacuity::Quorums(mutation),
+            None => Vacuity::Untouched(first, self.property),
         })
     }
 
     /// Returns the invariant that a broken rule can violate, if that is not the property being checked.
     #[doc(hidden)]
-    pub fn violable_instead(&self) -> Option<(Mutation, Invariant)> {
-        let Vacuous::Untouched(mutation, _) = self.vacuous()? else {
+    pub fn violable_instead(&self) -> Option<(Rule, Invariant)> {
+        let Vacuity::Untouched(mutation, _) = self.vacuity()? else {
             return None;
         };
         let is_violable = |invariant: &Invariant| {
@@ -274,7 +314,7 @@ impl Model {
     }
 
     /// Returns what a broken rule needs to violate the property.
-    fn needs(&self, mutation: Mutation) -> Needs {
+    fn needs(&self, mutation: Rule) -> Needs {
         let needs = |invariant| self.needs_for(mutation, invariant);
         match self.property {
             Property::One(invariant) => needs(invariant),
@@ -297,132 +337,54 @@ impl Model {
 
     /// Returns what a broken rule needs to violate one invariant. If the invariant is about values, this assumes two
     /// values.
-    #[expect(clippy::too_many_lines, reason = "one arm per mutation and invariant")]
-    fn needs_for(&self, mutation: Mutation, invariant: Invariant) -> Needs {
+    fn needs_for(&self, rule: Rule, invariant: Invariant) -> Needs {
+        use Invariant::*;
+        // If a vote leaves the promise as it is, a low vote cannot lower it.
+        let is_masked = (rule, invariant) == (Rule::AcceptIgnoresPromise, PromiseNeverFalls)
+            && self.mutations.has(Mutation::AcceptKeepsPromise);
+        let Some(ballots) = rule.ballots(invariant).filter(|_| !is_masked) else {
+            return Needs::Impossible;
+        };
+        match (rule, invariant) {
+            _ if self.quorums_hide(rule, invariant) => Needs::Quorums,
+            (Rule::LearnerAddsBallots, _) => Needs::Ballots(self.ballots_to_repeat_a_value()),
+            // A reused ballot conflicts with any other, whatever their own values.
+            (Rule::SharedBallots | Rule::ForgetfulProposer, AcceptIsSafe) => {
+                Needs::Ballots(ballots)
+            }
+            // A conflict needs two different values, so each ballot that repeats the first ballot's own value adds one
+            // more.
+            (_, Agreement | AcceptIsSafe) => Needs::Ballots(ballots + self.leading_repeats()),
+            _ => Needs::Ballots(ballots),
+        }
+    }
+
+    /// Returns whether the sizes of the quorums keep a broken rule from violating an invariant, as majorities would not.
+    fn quorums_hide(&self, rule: Rule, invariant: Invariant) -> bool {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
-        let min_ballots = match (mutation, invariant) {
-            // One ballot can get two values, each with a quorum. `AcceptIsSafe` compares different ballots, so it needs
-            // a second one.
-            (
-                Mutation::SharedBallots | Mutation::ForgetfulProposer,
-                Agreement | OneValuePerBallot,
-            ) => 1,
-            (Mutation::SharedBallots | Mutation::ForgetfulProposer, AcceptIsSafe) => {
-                return Needs::Ballots(2);
+        match (rule, invariant) {
+            // An acceptor votes in a ballot that it has not promised, and then overwrites that vote with a lower one. A
+            // third ballot must then avoid every acceptor that both promised the higher ballot and voted in it. So
+            // those that did not promise and those that did not vote must together be a quorum.
+            (Rule::AcceptKeepsPromise, Agreement | AcceptIsSafe) => {
+                promises > (all - promises) + (all - votes)
             }
-            (Mutation::AcceptIgnoresPromise, PromiseNeverFalls)
-                if self.mutations.has(Mutation::AcceptKeepsPromise) =>
-            {
-                return Needs::Impossible;
-            }
-            // A vote below the promise lowers both the promise and the last vote. For a later promise to hide the
-            // higher vote takes a third ballot, between the two or above both.
-            (Mutation::AcceptIgnoresPromise, Agreement | AcceptIsSafe | PromiseNeverFalls) => 2,
-            (Mutation::AcceptIgnoresPromise, ReportedVotesWereCast) => 3,
-            (Mutation::AcceptKeepsPromise, _) => {
-                match self.needs_if_accept_keeps_promise(invariant) {
-                    Needs::Ballots(ballots) => ballots,
-                    other => return other,
-                }
-            }
-            (Mutation::OwnValueAlways, Agreement | AcceptIsSafe) => 2,
+            // If all acceptors must promise a ballot before its `Accept` is sent, a vote never needs to raise the
+            // promise.
+            (Rule::AcceptKeepsPromise, _) => promises == all,
             // A third ballot must hear of two votes for different values. That cannot happen if all acceptors must
             // promise, because the second ballot then always hears of the first vote. It is harmless if all must vote,
             // because a chosen value then replaces every older vote.
             (
-                Mutation::LowestVote
-                | Mutation::AnyVote
-                | Mutation::MostVotes
-                | Mutation::PromiseAsVoteBallot,
+                Rule::LowestVote | Rule::AnyVote | Rule::MostVotes | Rule::PromiseAsVoteBallot,
                 Agreement | AcceptIsSafe,
-            ) => match () {
-                () if promises == all || votes == all => return Needs::Quorums,
-                () => 3,
-            },
-            (Mutation::PromiseHidesVote, Agreement | AcceptIsSafe | ReportedVotesWereCast) => 2,
-            (Mutation::Amnesia | Mutation::AmnesiaPromise, PromiseNeverFalls) => 1,
-            (Mutation::Amnesia | Mutation::AmnesiaVote, ReportedVotesWereCast) => 2,
-            (
-                Mutation::Amnesia | Mutation::AmnesiaPromise | Mutation::AmnesiaVote,
-                Agreement | AcceptIsSafe,
-            ) => 2,
-            (Mutation::PromiseAsVoteBallot, ReportedVotesWereCast) => 3,
-            (Mutation::StalePromise, Agreement | AcceptIsSafe) => 2,
+            ) => promises == all || votes == all,
             // If all acceptors must vote, any single one intersects every phase-2 quorum, so proceeding on one promise
             // is safe.
-            (Mutation::CountsMessages, Agreement | AcceptIsSafe) if votes == all => {
-                return Needs::Quorums;
-            }
-            (Mutation::CountsMessages, Agreement | AcceptIsSafe) => 2,
-            (Mutation::OneVoteLearns, LearnedImpliesChosen) if votes > 1 => 1,
-            (Mutation::LearnerAddsBallots | Mutation::OneVoteLearns, LearnedImpliesChosen)
-                if votes == 1 =>
-            {
-                return Needs::Quorums;
-            }
-            (Mutation::LearnerAddsBallots, LearnedImpliesChosen) => {
-                self.ballots_to_repeat_a_value()
-            }
-            // Every mutation is listed, so that adding one is a compile error until it has a place in this table.
-            (
-                Mutation::SharedBallots
-                | Mutation::AcceptIgnoresPromise
-                | Mutation::OwnValueAlways
-                | Mutation::LowestVote
-                | Mutation::AnyVote
-                | Mutation::PromiseHidesVote
-                | Mutation::Amnesia
-                | Mutation::AmnesiaPromise
-                | Mutation::AmnesiaVote
-                | Mutation::LearnerAddsBallots
-                | Mutation::StalePromise
-                | Mutation::ForgetfulProposer
-                | Mutation::CountsMessages
-                | Mutation::PromiseAsVoteBallot
-                | Mutation::MostVotes
-                | Mutation::OneVoteLearns
-                | Mutation::FirstVoteOnly
-                | Mutation::StrictAccept
-                | Mutation::KeepsHighestVote
-                | Mutation::AnswersEqualPrepare
-                | Mutation::AnswersAnyPrepare
-                | Mutation::OneVotePerBallot,
-                _,
-            ) => return Needs::Impossible,
-        };
-        match invariant {
-            // A conflict needs two different values, so each ballot that repeats the first ballot's own value adds one
-            // more.
-            Agreement | AcceptIsSafe => Needs::Ballots(min_ballots + self.leading_repeats()),
-            _ => Needs::Ballots(min_ballots),
-        }
-    }
-
-    /// Returns what a violation needs under `accept-keeps-promise`, in which a vote does not raise the promise.
-    fn needs_if_accept_keeps_promise(&self, invariant: Invariant) -> Needs {
-        use Invariant::*;
-        let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
-        match invariant {
-            // If all acceptors must promise a ballot before its `Accept` is sent, a vote never needs to raise the
-            // promise.
-            PromiseAtLeastVote | ReportedVotesWereCast if promises == all => Needs::Quorums,
-            PromiseAtLeastVote => Needs::Ballots(1),
-            ReportedVotesWereCast => Needs::Ballots(3),
-            // An acceptor votes in a ballot that it has not promised, and then overwrites that vote with a lower one. A
-            // third ballot must then avoid every acceptor that both promised the higher ballot and voted in it. So
-            // those that did not promise and those that did not vote must together be a quorum.
-            Agreement | AcceptIsSafe if promises <= (all - promises) + (all - votes) => {
-                Needs::Ballots(3)
-            }
-            Agreement | AcceptIsSafe => Needs::Quorums,
-            Validity | OneValuePerBallot | PromiseNeverFalls | LearnedImpliesChosen => {
-                Needs::Impossible
-            }
-            // Only Multi-Paxos has these invariants.
-            PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder | FreshReads => {
-                Needs::Impossible
-            }
+            (Rule::CountsMessages, _) => votes == all,
+            (Rule::LearnerAddsBallots | Rule::OneVoteLearns, _) => votes == 1,
+            _ => false,
         }
     }
 

@@ -170,7 +170,7 @@ impl StartedGoal {
         // A verdict about another cluster, or with a broken rule, proves nothing about this challenge.
         if self.goal.impossible
             && self.has_same_cluster(checked)
-            && checked.mutations.iter().next().is_none()
+            && checked.mutations.rules().next().is_none()
         {
             self.proved = Some(says);
         }

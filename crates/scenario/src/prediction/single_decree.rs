@@ -234,7 +234,7 @@ impl<'s> QuestionFinder<'s> {
         let counted: Vec<Reported> = reported.filter(counts).collect();
         let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
         // With a broken rule, the proposer may not adopt the highest vote, so do not ask whose promise decides.
-        let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
+        let adopted = binding.filter(|_| cluster.mutations().rules().next().is_none());
         // There are two questions. The first asks whose promise decides the value. The second asks which value that is,
         // and comes before any reported vote reaches the proposer.
         let memory = adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));

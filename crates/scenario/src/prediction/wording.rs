@@ -37,7 +37,7 @@ pub fn value(
     let name = names.name(proposer);
     let attempt = cluster.process(proposer).and_then(|its| its.node.attempt());
     let own = attempt.and_then(|attempt| attempt.own_value);
-    let broken = cluster.mutations().iter().next().is_some();
+    let broken = cluster.mutations().rules().next().is_some();
     let right_why = match binding {
         // With a broken rule the usual reasoning does not apply, so explain with the event's own description.
         _ if broken => why,

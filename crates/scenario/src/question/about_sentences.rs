@@ -6,7 +6,8 @@
 
 use crate::base::ProcessSet;
 use crate::checker::{BALLOT_LIMIT, Fair, Model, ModelNames, Property, Symmetry, Wanted};
-use crate::protocol::{Invariant, Mutation, ProtocolName};
+use crate::protocol::rule::Rule;
+use crate::protocol::{Invariant, ProtocolName};
 use crate::scenario::Scenario;
 use crate::simulation::shorten_value;
 
@@ -25,9 +26,9 @@ impl About {
         proposals: &Proposals,
     ) -> Self {
         let mutations = |variants| {
-            let all = model.mutations.iter();
+            let all = model.mutations.rules();
             let asked = all.filter(|its| its.is_variant() == variants);
-            asked.map(Mutation::name).collect()
+            asked.map(Rule::name).collect()
         };
         let all = model.protocol.invariants();
         let not_asked = all.iter().filter(|one| !model.property.asks(*one));
@@ -41,7 +42,7 @@ impl About {
             proposals: ballots(model, names, &proposals.ballots),
             added: proposals.added.iter().map(AboutProposal::of).collect(),
             left_out: proposals.left_out.iter().map(AboutProposal::of).collect(),
-            takes_more_ballots: model.takes_more_ballots().map(|(_, ballots)| ballots),
+            takes_more_ballots: model.rule_that_needs_ballots().map(|(_, ballots)| ballots),
             ..Self::of_cluster(scenario, model, names)
         };
         // The sentences come last, because they are built from the fields.

@@ -73,7 +73,7 @@ macro_rules! with_posed {
                 $body
             }
             None => with_protocol!($query.protocol_of($scenario)?, P => {
-                let $posed = P::pose(&P::question($query)?, $scenario)?;
+                let $posed = P::pose_query($query, $scenario)?;
                 $body
             }),
         }

@@ -10,8 +10,10 @@ use std::sync::Arc;
 use paxos_sim::with_protocol;
 
 use crate::checker::{ModelError, Property, Vacuous};
+use crate::protocol::Mutations;
 use crate::protocol::multi::{self, Multi};
 use crate::protocol::naive::Naive;
+use crate::protocol::rule::Rule;
 use crate::protocol::single::Single;
 use crate::protocol::{AnyMutation, Invariant, Mutation, ProtocolName};
 use crate::scenario::Scenario;
@@ -46,6 +48,12 @@ pub trait Checkable {
         question: &Self::Question,
         scenario: Option<&Scenario>,
     ) -> Result<Self::Posed, ModelError>;
+
+    /// Resolves a query and builds its model. Unlike a question, a query can name any row of the table of rules.
+    #[doc(hidden)]
+    fn pose_query(query: &Query, scenario: Option<&Scenario>) -> Result<Self::Posed, ModelError> {
+        Self::pose(&Self::question(query)?, scenario)
+    }
 
     /// Returns the smallest question in which the named broken rule causes a violation.
     fn exposing(rule: &str) -> Option<Self::Question>;
@@ -190,6 +198,20 @@ fn decree_question(query: &Query, protocol: ProtocolName) -> Result<Question, Mo
     })
 }
 
+impl Query {
+    /// Resolves a query about single-decree Paxos to a question without rules, and its rules.
+    #[doc(hidden)]
+    pub fn for_paxos(&self) -> Result<(Question, Mutations), ModelError> {
+        let rules = Mutations::of_rules(rules(self, ProtocolName::Paxos, Rule::named)?);
+        let without_rules = Query {
+            broken: Vec::new(),
+            variants: Vec::new(),
+            ..self.clone()
+        };
+        Ok((Single::question(&without_rules)?, rules))
+    }
+}
+
 impl Checkable for Single {
     type Question = Question;
     type Posed = Posed;
@@ -204,6 +226,11 @@ impl Checkable for Single {
 
     fn pose(question: &Question, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
         question.pose(scenario)
+    }
+
+    fn pose_query(query: &Query, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
+        let (question, rules) = query.for_paxos()?;
+        question.pose_with(rules, scenario)
     }
 
     fn exposing(rule: &str) -> Option<Question> {
@@ -233,7 +260,7 @@ impl Checkable for Single {
                 .expected_violation()
                 .unwrap_or(Invariant::Agreement)
                 .name(),
-            rules: model.mutations.iter().map(AnyMutation::from).collect(),
+            rules: model.mutations.rules().map(AnyMutation::from).collect(),
         })
     }
 }

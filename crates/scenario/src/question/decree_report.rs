@@ -4,7 +4,7 @@
 //! [`Posed`] is the model that answers a query, together with the names of its acceptors, ballots and values.
 
 use crate::checker::{
-    Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuous, Verdict,
+    Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuity, Verdict,
 };
 use crate::protocol::Mutation;
 use crate::scenario::Scenario;
@@ -54,7 +54,7 @@ impl PosedModel for Posed {
     }
 
     fn vacuous(&self) -> Option<String> {
-        let why = self.model.vacuous()?;
+        let why = self.model.vacuity()?;
         Some(match self.model.violable_instead() {
             Some((_, invariant)) => format!("{why}, but it can violate {}", invariant.name()),
             None => why.to_string(),
@@ -68,7 +68,7 @@ impl PosedModel for Posed {
             ..self.model.clone()
         };
         let ballots = model
-            .takes_more_ballots()
+            .rule_that_needs_ballots()
             .map_or(model.ballots, |(_, ballots)| ballots);
         Some(format!(
             "paxos check --break {} --property {} --ballots {ballots}",
@@ -78,15 +78,15 @@ impl PosedModel for Posed {
     }
 
     fn threat(&self) -> Option<&'static str> {
-        self.model.unsafe_rule().map(Mutation::name)
+        self.model.unsafe_rule().map(|rule| rule.name())
     }
 
     fn more_ballots(&self) -> Option<(&'static str, u32)> {
         // Suggest more ballots only if they can help. They cannot in a model with one value, unless they bring in a
         // scenario's second proposal.
         let helps = self.model.own_values.is_some()
-            || matches!(self.model.vacuous(), None | Some(Vacuous::Ballots(..)));
-        let (rule, ballots) = self.model.takes_more_ballots().filter(|_| helps)?;
+            || matches!(self.model.vacuity(), None | Some(Vacuity::Ballots(..)));
+        let (rule, ballots) = self.model.rule_that_needs_ballots().filter(|_| helps)?;
         Some((rule.name(), ballots))
     }
 

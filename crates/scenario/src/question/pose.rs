@@ -6,7 +6,8 @@ use std::sync::Arc;
 use crate::checker::{
     ACCEPTOR_LIMIT, BALLOT_LIMIT, Model, ModelError, ModelNames, Property, Symmetry, Term, Wanted,
 };
-use crate::protocol::{Invariant, Mutation, Mutations};
+use crate::protocol::rule::Rule;
+use crate::protocol::{Invariant, Mutations};
 
 use super::Question;
 use super::about::About;
@@ -33,7 +34,18 @@ impl Question {
     /// Fails if a number is out of range, or if an option does not fit the scenario or its protocol.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
-        let (model, names, proposals) = self.build_model(scenario)?;
+        self.pose_with(Mutations::NONE, scenario)
+    }
+
+    /// Like [`Question::pose`], with further rules. Those may be any rows of the table, unlike the question's own.
+    #[doc(hidden)]
+    #[cold]
+    pub fn pose_with(
+        &self,
+        rules: Mutations,
+        scenario: Option<&Scenario>,
+    ) -> Result<Posed, ModelError> {
+        let (model, names, proposals) = self.build_model(rules, scenario)?;
         let mut about = About::of(self, scenario, &model, &names, &proposals);
         if let Some(scenario) = scenario {
             let (of_scenario, _) = scenario.model_of(&proposals);
@@ -58,7 +70,18 @@ impl Question {
     /// Fails like [`Question::pose`].
     #[cold]
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<(Model, ModelNames), ModelError> {
-        let (model, names, _) = self.build_model(scenario)?;
+        self.model_with(Mutations::NONE, scenario)
+    }
+
+    /// Like [`Question::pose_with`], but without the description.
+    #[doc(hidden)]
+    #[cold]
+    pub fn model_with(
+        &self,
+        rules: Mutations,
+        scenario: Option<&Scenario>,
+    ) -> Result<(Model, ModelNames), ModelError> {
+        let (model, names, _) = self.build_model(rules, scenario)?;
         Ok((model, names))
     }
 
@@ -66,6 +89,7 @@ impl Question {
     #[inline(never)]
     fn build_model(
         &self,
+        rules: Mutations,
         scenario: Option<&Scenario>,
     ) -> Result<(Model, ModelNames, Proposals), ModelError> {
         let (mut model, mut names, proposals) = match scenario {
@@ -84,8 +108,9 @@ impl Question {
         self.quorums
             .set_sizes([self.phase1, self.phase2], &mut model);
         // The question's broken rules add to the scenario's.
-        let broken = model.mutations.iter().chain(self.mutations.iter().copied());
-        model.mutations = Mutations::of(broken);
+        let own = self.mutations.iter().copied().map(Rule::from);
+        model.mutations =
+            Mutations::of_rules(model.mutations.rules().chain(own).chain(rules.rules()));
         let rules = model.protocol.check(model.mutations);
         rules.map_err(ModelError::NoSuchRule)?;
         let expected = scenario.and_then(Scenario::expected_violation);
@@ -114,22 +139,16 @@ impl Question {
     #[cold]
     fn set_target(&self, model: &mut Model, names: &ModelNames) -> Result<(), ModelError> {
         if model.property == Property::Decides {
-            let cyclic_rules = [
-                Mutation::AcceptIgnoresPromise,
-                Mutation::AcceptKeepsPromise,
-                Mutation::Amnesia,
-                Mutation::AmnesiaPromise,
-                Mutation::AmnesiaVote,
-            ];
-            // The rules above let an acceptor undo and repeat a step forever, so a run may never reach a terminal
+            // A cyclic rule lets an acceptor undo and repeat a step forever, so a run may never reach a terminal
             // state. Liveness cannot be checked then, so reject those rules. Amnesia is allowed if the question limits
             // how often it happens.
-            let is_limited = |its: Mutation| {
-                !self.forgets.is_empty() && !Mutations::of([its]).amnesia().is_none()
+            let is_limited = |its: Rule| {
+                !self.forgets.is_empty() && !Mutations::of_rules([its]).amnesia().is_none()
             };
-            if let Some(mutation) = cyclic_rules
-                .into_iter()
-                .find(|its| model.mutations.has(*its) && !is_limited(*its))
+            if let Some(mutation) = model
+                .mutations
+                .rules()
+                .find(|its| its.is_cyclic() && !is_limited(*its))
             {
                 let mutation = mutation.name();
                 return Err(ModelError::NeverRests { mutation });
@@ -264,7 +283,7 @@ impl Scenario {
         let lost = self
             .storage_faults()
             .filter(|mutation| self.setup.protocol.has_rule_of(*mutation));
-        Mutations::of(self.setup.mutations.iter().chain(lost))
+        lost.fold(self.setup.mutations, |all, rule| all.with(rule, true))
     }
 }
 

@@ -546,9 +546,7 @@ fn without_amnesia(mutations: Mutations) -> Mutations {
         Mutation::AmnesiaPromise,
         Mutation::AmnesiaVote,
     ];
-    Mutations::of(
-        mutations
-            .iter()
-            .filter(|mutation| !storage.contains(mutation)),
-    )
+    storage
+        .into_iter()
+        .fold(mutations, |all, rule| all.with(rule, false))
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::base::{ProcessSet, Quorum};
-use crate::protocol::Mutation;
+use crate::protocol::rule::Rule;
 use crate::scenario::json::{list, quote};
 use crate::simulation::Setup;
 
@@ -55,7 +55,7 @@ impl Configuration {
             Quorum::Sets(sets) => QuorumShape::Sets(sets.iter().map(names).collect()),
         };
         let proposers = setup.ids().filter(|id| setup.spec(*id).roles.proposer);
-        let variants = setup.mutations.iter().filter(|its| its.is_variant());
+        let variants = setup.mutations.rules().filter(|its| its.is_variant());
         let mut weights = BTreeMap::new();
         weights.extend(
             setup
@@ -72,7 +72,7 @@ impl Configuration {
             phase1: shape(quorums.promises()),
             phase2: shape(quorums.votes()),
             weights,
-            variants: variants.map(Mutation::name).collect(),
+            variants: variants.map(Rule::name).collect(),
             complete: true,
         })
     }

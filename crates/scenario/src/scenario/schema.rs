@@ -9,7 +9,7 @@ use super::file::{BACKOFFS, PREPARE_TO, ROLES, UNTIL};
 use super::script::{AMNESIA, FORMS};
 use super::{BUILT_IN, Occasion, PLANE_HEIGHT, PLANE_WIDTH, Scenario, limits};
 use crate::protocol::ProtocolName;
-use crate::protocol::single::{Invariant, Kind, Mutation};
+use crate::protocol::single::{Invariant, Kind};
 use crate::simulation::Setup;
 
 const SCHEMA: &str = include_str!("../../../../schema/scenario.schema.json");
@@ -53,14 +53,6 @@ fn at(path: &str) -> Value {
 #[test]
 fn schema_enums_match_the_code() {
     let definition = |name: &str, what: &str| at(&format!("/definitions/{name}/{what}"));
-    for (name, is_variant) in [("rule", false), ("variant", true)] {
-        let all = Mutation::ALL.into_iter();
-        let all: Vec<_> = all.filter(|its| its.is_variant() == is_variant).collect();
-        let names: Vec<_> = all.iter().map(|its| its.name()).collect();
-        assert_eq!(definition(name, "enum"), json!(names));
-        let meanings: Vec<_> = all.iter().map(|its| its.meaning()).collect();
-        assert_eq!(definition(name, "enumDescriptions"), json!(meanings));
-    }
     let names = Invariant::ALL.map(Invariant::name);
     assert_eq!(definition("invariant", "enum"), json!(names));
     let meanings = Invariant::ALL.map(Invariant::meaning);
@@ -139,10 +131,6 @@ fn schema_limits_and_defaults_match_the_code() {
                 .iter()
                 .filter(|its| !its.is_variant())
                 .count() as u64,
-        ),
-        (
-            "/properties/rules/properties/variants/maxItems",
-            Mutation::variants().count() as u64,
         ),
         ("/properties/until/maximum", limits::MILLIS.into()),
         ("/properties/until/default", UNTIL.0),

@@ -1,5 +1,6 @@
 //! A wrapper for the mutations of all protocols. A mutation breaks one rule, or replaces it with a safe variant.
 
+use super::rule::Rule;
 use super::{ExtensionRule, Mutation, multi};
 
 /// A broken rule or safe variant of any protocol.
@@ -12,6 +13,9 @@ pub enum AnyMutation {
     Multi(multi::Mutation),
     /// A broken rule of membership changes or leases.
     Extension(ExtensionRule),
+    /// A rule of single-decree Paxos that [`Mutation`] lacks.
+    #[doc(hidden)]
+    Later(Rule),
 }
 
 macro_rules! forward {
@@ -22,6 +26,7 @@ macro_rules! forward {
                 AnyMutation::Single(mutation) => mutation.$method(),
                 AnyMutation::Multi(mutation) => mutation.$method(),
                 AnyMutation::Extension(rule) => rule.$method(),
+                AnyMutation::Later(rule) => rule.$method(),
             }
         }
     )+};
@@ -30,7 +35,7 @@ macro_rules! forward {
 impl AnyMutation {
     /// Looks up a rule by name, in the first protocol that has it.
     pub fn named(name: &str) -> Option<Self> {
-        let single = Mutation::named(name).map(Self::Single);
+        let single = Rule::named(name).map(Self::from);
         single
             .or(multi::Mutation::named(name).map(Self::Multi))
             .or(ExtensionRule::named(name).map(Self::Extension))
@@ -38,8 +43,15 @@ impl AnyMutation {
 
     /// Returns the rule if it belongs to single-decree Paxos.
     pub fn single(self) -> Option<Mutation> {
+        self.rule()?.released()
+    }
+
+    /// Like [`AnyMutation::single`], for any row of the table.
+    #[doc(hidden)]
+    pub fn rule(self) -> Option<Rule> {
         match self {
-            AnyMutation::Single(mutation) => Some(mutation),
+            AnyMutation::Single(mutation) => Some(mutation.into()),
+            AnyMutation::Later(rule) => Some(rule),
             AnyMutation::Multi(_) | AnyMutation::Extension(_) => None,
         }
     }
@@ -63,6 +75,12 @@ impl AnyMutation {
 impl From<Mutation> for AnyMutation {
     fn from(mutation: Mutation) -> Self {
         AnyMutation::Single(mutation)
+    }
+}
+
+impl From<Rule> for AnyMutation {
+    fn from(rule: Rule) -> Self {
+        rule.released().map_or(Self::Later(rule), Self::Single)
     }
 }
 

@@ -44,6 +44,8 @@ mod nodes;
 mod obstacle;
 mod parameters;
 mod rounds;
+#[doc(hidden)]
+pub mod rule;
 pub mod single;
 mod summary;
 mod tally;

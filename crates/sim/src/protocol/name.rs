@@ -7,6 +7,7 @@
 
 use std::fmt;
 
+use super::rule::Rule;
 use super::{
     AnyMutation, ExtensionRule, Invariant, InvariantSet, Kind, Mutation, Mutations, multi,
 };
@@ -68,9 +69,8 @@ impl ProtocolName {
     /// may support only some of them: see [`ProtocolName::has`].
     pub fn mutations(self) -> Vec<AnyMutation> {
         match self {
-            ProtocolName::Paxos | ProtocolName::FirstVote => {
-                Mutation::ALL.map(AnyMutation::Single).into()
-            }
+            ProtocolName::Paxos => Rule::ALL.map(AnyMutation::from).into(),
+            ProtocolName::FirstVote => Mutation::ALL.map(AnyMutation::Single).into(),
             ProtocolName::MultiPaxos => multi::Mutation::ALL.map(AnyMutation::Multi).into(),
         }
     }
@@ -95,6 +95,7 @@ impl ProtocolName {
     pub fn has(self, mutation: AnyMutation) -> bool {
         match mutation {
             AnyMutation::Single(mutation) => self.has_rule_of(mutation),
+            AnyMutation::Later(_) => self == ProtocolName::Paxos,
             AnyMutation::Multi(_) | AnyMutation::Extension(_) => self == ProtocolName::MultiPaxos,
         }
     }

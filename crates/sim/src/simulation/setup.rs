@@ -186,6 +186,7 @@ impl Setup {
     pub fn has_rule(&self, rule: AnyMutation) -> bool {
         match rule {
             AnyMutation::Single(rule) => self.mutations.has(rule),
+            AnyMutation::Later(rule) => self.mutations.has_rule(rule),
             AnyMutation::Multi(rule) => self.log_mutations.has(rule),
             AnyMutation::Extension(rule) => self.extensions.broken.has(rule),
         }
@@ -212,6 +213,7 @@ impl Setup {
     pub fn set_rule(&mut self, rule: AnyMutation, on: bool) {
         match rule {
             AnyMutation::Single(rule) => self.mutations = self.mutations.with(rule, on),
+            AnyMutation::Later(rule) => self.mutations = self.mutations.with_rule(rule, on),
             AnyMutation::Extension(rule) => {
                 self.extensions.broken = self.extensions.broken.with(rule, on)
             }

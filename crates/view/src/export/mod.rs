@@ -27,7 +27,7 @@ mod wrap;
 
 use paxos_sim::with_protocol;
 
-use crate::question::{Checkable, LogQuestion, Query, Question};
+use crate::question::{LogQuestion, Query, Question};
 use crate::record::Configuration;
 use crate::scenario::{Authoring, Played, Scenario, limits};
 
@@ -153,7 +153,7 @@ pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, 
     if let Some((model, vacuous)) = query.extension_model(Some(played.scenario()))? {
         return Ok(tla::extension::write(&model, vacuous)?.files());
     }
-    Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
+    Ok(with_protocol!(protocol, P => P::module(played, query))?.files())
 }
 
 /// Like `specification`, but only for single-decree Paxos. It takes a `Question`, which has typed rules and properties
@@ -163,7 +163,7 @@ pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, 
 /// Fails if the run's protocol has no ballots, or the model's bounds would be out of range.
 pub fn model(played: &Played, question: &Question) -> Result<Vec<ExportFile>, ExportError> {
     Format::Tla.check(played)?;
-    let module = tla::write(played, question).map_err(ExportError::Model)?;
+    let module = tla::write(played, question, Default::default()).map_err(ExportError::Model)?;
     Ok(module.files())
 }
 

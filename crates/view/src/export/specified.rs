@@ -4,7 +4,7 @@ use crate::checker::ModelError;
 use crate::protocol::multi::Multi;
 use crate::protocol::naive::Naive;
 use crate::protocol::single::Single;
-use crate::question::{Checkable, LogQuestion, Question};
+use crate::question::{Checkable, Query};
 use crate::scenario::Played;
 
 use super::format::{ExportError, Format};
@@ -13,15 +13,16 @@ use super::{itf, tla};
 /// A protocol with a TLA+ specification.
 pub(super) trait Specified: Checkable {
     /// Returns the cluster of a run as a module for TLC.
-    fn module(played: &Played, question: &Self::Question) -> Result<tla::Module, ExportError>;
+    fn module(played: &Played, query: &Query) -> Result<tla::Module, ExportError>;
 
     /// Returns the run as states of that module, in the Informal Trace Format.
     fn trace(played: &Played) -> Result<String, ExportError>;
 }
 
 impl Specified for Single {
-    fn module(played: &Played, question: &Question) -> Result<tla::Module, ExportError> {
-        Ok(tla::write(played, question)?)
+    fn module(played: &Played, query: &Query) -> Result<tla::Module, ExportError> {
+        let (question, rules) = query.for_paxos()?;
+        Ok(tla::write(played, &question, rules)?)
     }
 
     fn trace(played: &Played) -> Result<String, ExportError> {
@@ -30,7 +31,8 @@ impl Specified for Single {
 }
 
 impl Specified for Naive {
-    fn module(played: &Played, _: &Question) -> Result<tla::Module, ExportError> {
+    fn module(played: &Played, query: &Query) -> Result<tla::Module, ExportError> {
+        Self::question(query)?;
         Err(Format::Tla.unsupported(played))
     }
 
@@ -40,8 +42,8 @@ impl Specified for Naive {
 }
 
 impl Specified for Multi {
-    fn module(played: &Played, question: &LogQuestion) -> Result<tla::Module, ExportError> {
-        Ok(tla::write_log(played, question)?)
+    fn module(played: &Played, query: &Query) -> Result<tla::Module, ExportError> {
+        Ok(tla::write_log(played, &Self::question(query)?)?)
     }
 
     fn trace(played: &Played) -> Result<String, ExportError> {

@@ -7,7 +7,8 @@
 
 use std::fmt::Write as _;
 
-use crate::checker::{Model, ModelError, ModelNames, Property, Sets, Vacuous};
+use crate::checker::{Model, ModelError, ModelNames, Property, Sets, Vacuity, Vacuous};
+use crate::protocol::Mutations;
 use crate::protocol::{Invariant, Mutation};
 use crate::question::Question;
 
@@ -25,13 +26,13 @@ pub use log::write as write_log;
 pub use module::Module;
 use module::{head_of_cfg, set, strings};
 
-pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError> {
-    let (model, names) = question.model(Some(played.scenario()))?;
+pub fn write(played: &Played, question: &Question, rules: Mutations) -> Result<Module, ModelError> {
+    let (model, names) = question.model_with(rules, Some(played.scenario()))?;
     // Warn if a passing check would prove nothing (it is *vacuous*). A single acceptor is a property of the cluster,
     // not a bound of the model, so it gets no warning.
     let vacuous = model
-        .vacuous()
-        .filter(|why| *why != Vacuous::OneAcceptor)
+        .vacuity()
+        .filter(|why| *why != Vacuity::Model(Vacuous::OneAcceptor))
         .map(|why| why.to_string());
     if let Some(Property::One(invariant)) = question.property
         && definition(invariant).is_none()
@@ -104,7 +105,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     say("\\* A TLC model of single-decree Paxos for one cluster. A message, once sent, can be");
     say("\\* received at any time, any number of times, or never.");
     // List the mutations in the opening comment. `Definitions` has already replaced the rules that they change.
-    for mutation in mutations.iter() {
+    for mutation in mutations.rules() {
         let what = match mutation.is_variant() {
             true => "Variant",
             false => "Broken rule",
@@ -275,7 +276,6 @@ ReportedVotesWereCast == [][\A m \in msgs' \ msgs : m.type = "1b" => ReportsTrul
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::Mutations;
 
     #[test]
     fn shared_ballot_allows_the_value_of_every_proposer() {

@@ -3,6 +3,7 @@
 
 use crate::base::{hundredths, t};
 use crate::goals::{GOALS, Goal};
+use crate::protocol::rule::Rule;
 use crate::protocol::{AnyMutation, Mutation};
 use crate::scenario::{Scenario, View, built_in, first};
 use crate::simulation::shorten;
@@ -192,7 +193,7 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
             Some(rule) => (wanted.compare, wanted.compare_any) = (rule.single(), Some(rule)),
             None => wanted.complaints.push(t!(
                 "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {choices}.",
-                choices = Mutation::ALL.map(Mutation::name).join(", ")
+                choices = Rule::ALL.map(Rule::name).join(", ")
             )),
         },
         "autoplay" | "predict" | "present" => {

@@ -16,7 +16,8 @@ use crate::checker::full::Full;
 use crate::checker::messages::Messages;
 use crate::checker::model::Model;
 use crate::checker::space::Space;
-use crate::protocol::{InvariantSet, Mutation};
+use crate::protocol::InvariantSet;
+use crate::protocol::rule::Rule;
 
 fn steps<S: Space<Action = Action>>(space: &S, state: S::Key) -> HashMap<Action, S::Key> {
     let mut steps = HashMap::new();
@@ -88,7 +89,7 @@ fn encodings_match_under_any_two_supported_mutations() {
 #[test]
 fn encodings_match_when_several_votes_are_reported() {
     let mut models =
-        [Mutation::LowestVote, Mutation::AnyVote].map(|mutation| breaking(&[mutation], 3, 2, 3));
+        [Rule::LowestVote, Rule::AnyVote].map(|mutation| breaking(&[mutation], 3, 2, 3));
     for model in &mut models {
         model.own_values = Some(vec![0, 1, 0]);
     }
@@ -118,7 +119,7 @@ fn encodings_match_with_other_quorums_and_own_values() {
 
 #[test]
 fn lowest_vote_is_adopted_when_its_acceptor_voted_in_several_ballots() {
-    let space = Messages::<u128>::new(&breaking(&[Mutation::LowestVote], 3, 2, 4)).unwrap();
+    let space = Messages::<u128>::new(&breaking(&[Rule::LowestVote], 3, 2, 4)).unwrap();
     // Acceptor 0 votes for value 0 in ballots 0 and 1, and acceptor 1 for value 1 in ballot 2. Both then promise ballot
     // 3.
     let promise = |acceptor, ballot| Action::Phase1b { acceptor, ballot };

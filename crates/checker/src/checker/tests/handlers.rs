@@ -22,7 +22,7 @@ use crate::checker::full::Full;
 use crate::checker::key::Wide;
 use crate::checker::messages::Messages;
 use crate::checker::model::Model;
-use crate::protocol::Mutation;
+use crate::protocol::rule::Rule;
 use crate::protocol::single::{AcceptorStep, Message, Proposer, ProposerStep};
 
 /// Computes what the simulator's handlers do in the states of a model.
@@ -113,13 +113,13 @@ impl<'a> Handlers<'a> {
             }
         }
         let crashes = [
-            (Mutation::Amnesia, Amnesia::ALL),
-            (Mutation::AmnesiaPromise, Amnesia::PROMISE),
-            (Mutation::AmnesiaVote, Amnesia::VOTE),
+            (Rule::Amnesia, Amnesia::ALL),
+            (Rule::AmnesiaPromise, Amnesia::PROMISE),
+            (Rule::AmnesiaVote, Amnesia::VOTE),
         ];
         for (_, lost) in crashes
             .iter()
-            .filter(|(mutation, _)| mutations.has(*mutation))
+            .filter(|(mutation, _)| mutations.has_rule(*mutation))
         {
             let mut next = unpacked.clone();
             next.acceptors[who].forget(*lost);
@@ -161,7 +161,7 @@ impl<'a> Handlers<'a> {
     ) {
         let (quorums, mutations) = (&self.quorums, self.model.mutations);
         let current = proposer.ballot().unwrap();
-        let again = mutations.has(Mutation::CountsMessages) && heard.1 < self.model.phase1;
+        let again = mutations.has_rule(Rule::CountsMessages) && heard.1 < self.model.phase1;
         let left = (0..self.model.acceptors).filter(|who| again || heard.0 >> who & 1 == 0);
         for acceptor in left {
             for number in each(promises[acceptor as usize]) {
@@ -184,7 +184,7 @@ impl<'a> Handlers<'a> {
                 let ignored = matches!(twice, ProposerStep::PromiseIgnored { .. });
                 assert!(
                     ignored && after_duplicate == proposer
-                        || mutations.has(Mutation::CountsMessages)
+                        || mutations.has_rule(Rule::CountsMessages)
                 );
                 self.deliver_promises(&proposer, promises, heard, all);
             }
@@ -298,20 +298,22 @@ fn message_encoding_matches_with_other_quorums_and_own_values() {
 
 #[test]
 fn full_encoding_matches_under_any_two_mutations() {
-    for mutations in up_to_two(&Mutation::ALL) {
+    for mutations in up_to_two(&Rule::ALL) {
         let mut beyond = 0;
         for (acceptors, values, ballots) in [(2, 2, 1), (1, 2, 2), (2, 1, 2)] {
             beyond += compare_full(&breaking(&mutations, acceptors, values, ballots));
         }
         let several = [
-            Mutation::AcceptIgnoresPromise,
-            Mutation::Amnesia,
-            Mutation::AmnesiaPromise,
-            Mutation::StalePromise,
-            Mutation::AnswersEqualPrepare,
-            Mutation::AnswersAnyPrepare,
+            Rule::AcceptIgnoresPromise,
+            Rule::Amnesia,
+            Rule::AmnesiaPromise,
+            Rule::StalePromise,
+            Rule::AnswersEqualPrepare,
+            Rule::AnswersAnyPrepare,
         ];
-        let once = !mutations.iter().any(|mutation| several.contains(mutation));
+        let once = mutations
+            .iter()
+            .all(|rule| rule.released().is_some() && !several.contains(rule));
         assert!(
             !once || beyond == 0,
             "{mutations:?}: a promise is given once"
@@ -322,13 +324,13 @@ fn full_encoding_matches_under_any_two_mutations() {
 #[test]
 fn full_encoding_matches_with_three_acceptors() {
     let two = [
-        Mutation::SharedBallots,
-        Mutation::AcceptKeepsPromise,
-        Mutation::OwnValueAlways,
-        Mutation::LowestVote,
-        Mutation::AnyVote,
-        Mutation::PromiseHidesVote,
-        Mutation::AmnesiaVote,
+        Rule::SharedBallots,
+        Rule::AcceptKeepsPromise,
+        Rule::OwnValueAlways,
+        Rule::LowestVote,
+        Rule::AnyVote,
+        Rule::PromiseHidesVote,
+        Rule::AmnesiaVote,
     ];
     for mutation in two {
         let mut model = breaking(&[mutation], 3, 2, 2);
@@ -339,7 +341,7 @@ fn full_encoding_matches_with_three_acceptors() {
 
 #[test]
 fn a_proposer_that_hears_the_older_of_two_promises_can_send_more_than_the_model() {
-    for mutation in [Mutation::AcceptIgnoresPromise, Mutation::Amnesia] {
+    for mutation in [Rule::AcceptIgnoresPromise, Rule::Amnesia] {
         let mut model = breaking(&[mutation], 2, 2, 2);
         (model.phase1, model.phase2) = (1, 2);
         assert!(compare_full(&model) > 0, "{mutation:?}");

@@ -14,8 +14,9 @@ use crate::checker::full::Full;
 use crate::checker::key::Wide;
 use crate::checker::model::{Model, Property};
 use crate::checker::space::Space;
+use crate::protocol::rule::Rule;
 use crate::protocol::single::{Acceptor, Learner, LearnerStep, Message, Monitor, Undecided};
-use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations};
+use crate::protocol::{Invariant, InvariantSet, Mutations};
 use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 
@@ -210,7 +211,7 @@ fn compare(model: &Model, walks: u64) -> [usize; Invariant::ALL.len()] {
 }
 
 /// Returns a model with these mutations that checks all invariants.
-fn watched(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) -> Model {
+fn watched(mutations: &[Rule], acceptors: u32, values: u32, ballots: u32) -> Model {
     let mut model = breaking(mutations, acceptors, values, ballots);
     model.property = Property::All;
     model
@@ -227,29 +228,23 @@ fn correct_paxos_violates_no_invariant() {
 #[test]
 fn checker_and_monitor_agree_on_each_broken_rule() {
     let known = [
-        (Mutation::SharedBallots, Invariant::OneValuePerBallot),
-        (Mutation::AcceptIgnoresPromise, Invariant::PromiseNeverFalls),
-        (Mutation::AcceptKeepsPromise, Invariant::PromiseAtLeastVote),
-        (Mutation::OwnValueAlways, Invariant::AcceptIsSafe),
-        (Mutation::LowestVote, Invariant::AcceptIsSafe),
-        (Mutation::AnyVote, Invariant::AcceptIsSafe),
-        (Mutation::PromiseHidesVote, Invariant::ReportedVotesWereCast),
-        (Mutation::Amnesia, Invariant::PromiseNeverFalls),
-        (Mutation::AmnesiaPromise, Invariant::PromiseNeverFalls),
-        (Mutation::AmnesiaVote, Invariant::ReportedVotesWereCast),
-        (
-            Mutation::LearnerAddsBallots,
-            Invariant::LearnedImpliesChosen,
-        ),
-        (Mutation::StalePromise, Invariant::AcceptIsSafe),
-        (Mutation::ForgetfulProposer, Invariant::OneValuePerBallot),
-        (Mutation::CountsMessages, Invariant::AcceptIsSafe),
-        (
-            Mutation::PromiseAsVoteBallot,
-            Invariant::ReportedVotesWereCast,
-        ),
-        (Mutation::MostVotes, Invariant::AcceptIsSafe),
-        (Mutation::OneVoteLearns, Invariant::LearnedImpliesChosen),
+        (Rule::SharedBallots, Invariant::OneValuePerBallot),
+        (Rule::AcceptIgnoresPromise, Invariant::PromiseNeverFalls),
+        (Rule::AcceptKeepsPromise, Invariant::PromiseAtLeastVote),
+        (Rule::OwnValueAlways, Invariant::AcceptIsSafe),
+        (Rule::LowestVote, Invariant::AcceptIsSafe),
+        (Rule::AnyVote, Invariant::AcceptIsSafe),
+        (Rule::PromiseHidesVote, Invariant::ReportedVotesWereCast),
+        (Rule::Amnesia, Invariant::PromiseNeverFalls),
+        (Rule::AmnesiaPromise, Invariant::PromiseNeverFalls),
+        (Rule::AmnesiaVote, Invariant::ReportedVotesWereCast),
+        (Rule::LearnerAddsBallots, Invariant::LearnedImpliesChosen),
+        (Rule::StalePromise, Invariant::AcceptIsSafe),
+        (Rule::ForgetfulProposer, Invariant::OneValuePerBallot),
+        (Rule::CountsMessages, Invariant::AcceptIsSafe),
+        (Rule::PromiseAsVoteBallot, Invariant::ReportedVotesWereCast),
+        (Rule::MostVotes, Invariant::AcceptIsSafe),
+        (Rule::OneVoteLearns, Invariant::LearnedImpliesChosen),
     ];
     for (mutation, invariant) in known {
         // Adopting the wrong one of several votes needs more ballots to cause a violation.
@@ -268,7 +263,7 @@ fn checker_and_monitor_agree_on_each_broken_rule() {
 
 #[test]
 fn checker_and_monitor_agree_on_any_two_mutations() {
-    for mutations in super::up_to_two(&Mutation::ALL) {
+    for mutations in super::up_to_two(&Rule::ALL) {
         compare(&watched(&mutations, 3, 2, 3), 40);
         compare(&watched(&mutations, 1, 2, 3), 100);
     }
@@ -295,7 +290,7 @@ fn checker_and_monitor_agree_that_only_disjoint_quorums_are_unsafe() {
 
 #[test]
 fn checker_and_monitor_agree_on_each_mutation_with_any_quorum_sizes() {
-    for mutation in Mutation::ALL {
+    for mutation in Rule::ALL {
         for (phase1, phase2) in quorum_sizes() {
             for (acceptors, ballots) in [(3, 3), (3, 2), (4, 3)] {
                 let mut model = watched(&[mutation], acceptors, 2, ballots);
@@ -308,7 +303,7 @@ fn checker_and_monitor_agree_on_each_mutation_with_any_quorum_sizes() {
 
 #[test]
 fn checker_and_monitor_agree_that_a_single_value_is_safe() {
-    for mutation in Mutation::ALL {
+    for mutation in Rule::ALL {
         for (phase1, phase2) in quorum_sizes() {
             let mut model = watched(&[mutation], 3, 1, 4);
             (model.phase1, model.phase2) = (phase1, phase2);
@@ -324,7 +319,7 @@ fn checker_and_monitor_agree_that_a_single_value_is_safe() {
 
 #[test]
 fn checker_and_monitor_agree_when_ballots_have_own_values() {
-    for mutations in super::up_to_two(&Mutation::ALL) {
+    for mutations in super::up_to_two(&Rule::ALL) {
         for own_values in [[0, 1, 0], [0, 0, 0], [1, 1, 0], [0, 1, 2]] {
             for (phase1, phase2) in [(1, 1), (2, 2), (2, 1)] {
                 let mut model = watched(&mutations, 3, 3, 3);

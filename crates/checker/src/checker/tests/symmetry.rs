@@ -14,7 +14,7 @@ use crate::checker::key::Wide;
 use crate::checker::messages::Messages;
 use crate::checker::model::{Model, Symmetry};
 use crate::checker::space::Space;
-use crate::protocol::Mutation;
+use crate::protocol::rule::Rule;
 
 /// Returns an action with its acceptor and value renamed. `Suggest` and `Vote` belong to the protocol without ballots,
 /// which no test here uses, and keep their values.
@@ -124,7 +124,7 @@ fn symmetric(name: &str, model: Model) -> Model {
 #[test]
 fn renamed_full_states_have_one_canonical_state() {
     for name in ["acceptors", "values", "both"] {
-        for mutations in [&[][..], &[Mutation::AcceptKeepsPromise, Mutation::Amnesia]] {
+        for mutations in [&[][..], &[Rule::AcceptKeepsPromise, Rule::Amnesia]] {
             let model = symmetric(name, breaking(mutations, 3, 3, 3));
             assert_one_canonical_state(&Full::<Wide>::new(&model).unwrap(), &model, 5);
         }
@@ -142,7 +142,7 @@ fn renamed_message_states_have_one_canonical_state() {
     for name in ["acceptors", "values", "both"] {
         let model = symmetric(name, Model::new(3, 3, 3));
         assert_one_canonical_state(&Messages::<u128>::new(&model).unwrap(), &model, 5);
-        let model = symmetric(name, breaking(&[Mutation::AnyVote], 4, 2, 3));
+        let model = symmetric(name, breaking(&[Rule::AnyVote], 4, 2, 3));
         assert_one_canonical_state(&Messages::<u128>::new(&model).unwrap(), &model, 5);
     }
 }

@@ -11,7 +11,7 @@ use crate::checker::key::Key;
 use crate::checker::messages::Messages;
 use crate::checker::model::Model;
 use crate::checker::space::Space;
-use crate::protocol::Mutation;
+use crate::protocol::rule::Rule;
 use crate::protocol::single::Acceptor;
 
 /// A bit set of small numbers.
@@ -105,7 +105,7 @@ impl<K: Key> Unpack for Messages<K> {
             let mut below = (0..limit).rev();
             below.find_map(|b| Some(vote((b, voted_for(a, b)?))))
         };
-        let hides = model.mutations.has(Mutation::PromiseHidesVote);
+        let hides = model.mutations.has_rule(Rule::PromiseHidesVote);
         let acceptor = |a: u32| {
             let mut taken_part = (0..model.ballots).rev();
             let last = taken_part.find(|&b| promised(a, b) || voted(a, b));

@@ -2,6 +2,7 @@
 //! calls *posing*.
 
 use super::*;
+use crate::protocol::Mutation;
 use crate::question::{AboutProposal, Forgets};
 use crate::scenario::{Place, built_in};
 use crate::simulation::Command;

@@ -1,7 +1,8 @@
 //! The TLA+ actions of single-decree Paxos: a template, and the fragments that each mutation puts into it. A *mutation*
 //! is a broken rule or a safe variant of one.
 
-use crate::protocol::{Mutation, Mutations};
+use crate::protocol::Mutations;
+use crate::protocol::rule::Rule;
 
 use super::module::fill;
 
@@ -58,60 +59,60 @@ impl Definitions {
             crashes: Vec::new(),
             can_be_learned: CAN_BE_LEARNED,
         };
-        for mutation in mutations.iter() {
+        for mutation in mutations.rules() {
             all.change(mutation, mutations);
         }
         all
     }
 
     /// Applies one mutation. `mutations` has all of them, since some override others.
-    fn change(&mut self, mutation: Mutation, mutations: Mutations) {
+    fn change(&mut self, mutation: Rule, mutations: Mutations) {
         match mutation {
-            Mutation::SharedBallots => self.is_free = SHARED_IS_FREE,
-            Mutation::ForgetfulProposer => self.is_free = FORGOTTEN_IS_FREE,
-            Mutation::AcceptIgnoresPromise => self.may_vote = VOTES_ANYWHERE,
-            Mutation::AcceptKeepsPromise => self.after_vote = PROMISE_STAYS,
-            Mutation::OwnValueAlways => self.allows = OWN_VALUE,
-            Mutation::LowestVote => self.binds = r"\A other \in reports : m.mbal <= other.mbal",
-            Mutation::AnyVote => self.binds = "TRUE",
-            Mutation::MostVotes => self.binds = MOST_VOTES,
-            Mutation::PromiseHidesVote => self.reported = HIDDEN,
-            Mutation::PromiseAsVoteBallot if !mutations.has(Mutation::PromiseHidesVote) => {
+            Rule::SharedBallots => self.is_free = SHARED_IS_FREE,
+            Rule::ForgetfulProposer => self.is_free = FORGOTTEN_IS_FREE,
+            Rule::AcceptIgnoresPromise => self.may_vote = VOTES_ANYWHERE,
+            Rule::AcceptKeepsPromise => self.after_vote = PROMISE_STAYS,
+            Rule::OwnValueAlways => self.allows = OWN_VALUE,
+            Rule::LowestVote => self.binds = r"\A other \in reports : m.mbal <= other.mbal",
+            Rule::AnyVote => self.binds = "TRUE",
+            Rule::MostVotes => self.binds = MOST_VOTES,
+            Rule::PromiseHidesVote => self.reported = HIDDEN,
+            Rule::PromiseAsVoteBallot if !mutations.has_rule(Rule::PromiseHidesVote) => {
                 self.reported = AS_PROMISED;
             }
             // Nothing to change. `PromiseAsVoteBallot` has no effect if promises hide their votes, and `CountsMessages`
             // is expressed by the quorum sizes.
-            Mutation::PromiseAsVoteBallot | Mutation::CountsMessages => {}
-            Mutation::Amnesia => self.crashes.push("Forget(a, NoBallot, NoBallot, NoValue)"),
+            Rule::PromiseAsVoteBallot | Rule::CountsMessages => {}
+            Rule::Amnesia => self.crashes.push("Forget(a, NoBallot, NoBallot, NoValue)"),
             // Losing the promise only lowers it to the ballot of the remaining vote, which implies a promise, as it
             // does for the simulator's acceptors.
-            Mutation::AmnesiaPromise => {
+            Rule::AmnesiaPromise => {
                 self.crashes
                     .push("Forget(a, maxVBal[a], maxVBal[a], maxVal[a])");
             }
-            Mutation::AmnesiaVote => self.crashes.push("Forget(a, maxBal[a], NoBallot, NoValue)"),
-            Mutation::LearnerAddsBallots if !mutations.has(Mutation::OneVoteLearns) => {
+            Rule::AmnesiaVote => self.crashes.push("Forget(a, maxBal[a], NoBallot, NoValue)"),
+            Rule::LearnerAddsBallots if !mutations.has_rule(Rule::OneVoteLearns) => {
                 self.can_be_learned = ADDS_BALLOTS;
             }
-            Mutation::LearnerAddsBallots => {}
-            Mutation::OneVoteLearns => self.can_be_learned = ONE_VOTE,
-            Mutation::StalePromise => {
+            Rule::LearnerAddsBallots => {}
+            Rule::OneVoteLearns => self.can_be_learned = ONE_VOTE,
+            Rule::StalePromise => {
                 (self.starts, self.counts) = (NONE_HIGHER, "m.bal <= b");
                 (self.proposes, self.left) = (HAS_STARTED, NOT_LEFT);
             }
-            Mutation::FirstVoteOnly => self.abstains.push(FIRST_VOTE),
-            Mutation::OneVotePerBallot => self.abstains.push(ONE_PER_BALLOT),
+            Rule::FirstVoteOnly => self.abstains.push(FIRST_VOTE),
+            Rule::OneVotePerBallot => self.abstains.push(ONE_PER_BALLOT),
             // Nothing to change: an acceptor that ignores its promise does not require a matching promise either.
-            Mutation::StrictAccept if mutations.has(Mutation::AcceptIgnoresPromise) => {}
-            Mutation::StrictAccept => self.may_vote = VOTES_WHERE_PROMISED,
-            Mutation::KeepsHighestVote => {
+            Rule::StrictAccept if mutations.has_rule(Rule::AcceptIgnoresPromise) => {}
+            Rule::StrictAccept => self.may_vote = VOTES_WHERE_PROMISED,
+            Rule::KeepsHighestVote => {
                 (self.after_vote, self.new_vote) = (PROMISE_STAYS, HIGHEST_VOTE);
             }
-            Mutation::AnswersEqualPrepare if mutations.has(Mutation::AnswersAnyPrepare) => {
+            Rule::AnswersEqualPrepare if mutations.has_rule(Rule::AnswersAnyPrepare) => {
                 self.may_promise = "TRUE";
             }
-            Mutation::AnswersEqualPrepare => self.may_promise = "m.bal >= maxBal[a]",
-            Mutation::AnswersAnyPrepare => {
+            Rule::AnswersEqualPrepare => self.may_promise = "m.bal >= maxBal[a]",
+            Rule::AnswersAnyPrepare => {
                 (self.may_promise, self.raised) =
                     ("m.bal # maxBal[a]", "IF m.bal > @ THEN m.bal ELSE @");
             }

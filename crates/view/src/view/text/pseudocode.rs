@@ -78,6 +78,16 @@ mod tests {
     }
 
     #[test]
+    fn every_row_of_the_table_names_a_line() {
+        for rule in crate::protocol::rule::Rule::ALL {
+            assert!(
+                all(ProtocolName::Paxos).any(|line| line.id == rule.line()),
+                "{rule:?}"
+            );
+        }
+    }
+
+    #[test]
     fn every_line_is_run_by_some_scenario_and_every_run_line_exists() {
         for protocol in ProtocolName::ALL {
             let mut seen = Vec::new();

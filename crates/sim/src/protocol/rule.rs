@@ -1,0 +1,157 @@
+//! The rules of single-decree Paxos that can be switched off: everything about one that is data rather than behavior.
+//!
+//! [`Mutation`] is frozen by its release, and stands for the first rows of the table. Code that lists or stores rules
+//! uses [`Rule`], so that it covers the later ones too.
+
+mod table;
+
+use crate::base::i18n::translate;
+
+use super::{Invariant, Mutation};
+pub use table::Rule;
+
+struct Row {
+    /// Its position in the table, which is its bit in a link. Links have room for 32.
+    number: u8,
+    /// Its name in files and options.
+    name: &'static str,
+    /// A description in a few words.
+    label: &'static str,
+    /// An explanation in a sentence or two.
+    meaning: &'static str,
+    /// The line of the pseudocode that it changes, such as `A5`.
+    line: &'static str,
+    /// Where the literature states the rule, and where real code has broken it.
+    source: &'static str,
+    /// The titles of two runs side by side: as Paxos has it, and with this change.
+    titles: [&'static str; 2],
+    /// Each invariant that it can violate, with the fewest ballots that this takes with majorities and two values.
+    ballots: &'static [(Invariant, u32)],
+    /// Whether it is as safe as the rule that it replaces.
+    is_variant: bool,
+    /// Whether an acceptor can undo and repeat a step forever. Liveness cannot be checked then.
+    is_cyclic: bool,
+    /// Whether a promise can report a vote from its own ballot or a higher one. The model checker needs room for that.
+    reports_higher_votes: bool,
+}
+
+/// The defaults of a row.
+const ROW: Row = Row {
+    number: 0,
+    name: "",
+    label: "",
+    meaning: "",
+    line: "",
+    source: "",
+    titles: [""; 2],
+    ballots: &[],
+    is_variant: false,
+    is_cyclic: false,
+    reports_higher_votes: false,
+};
+
+const _: () = {
+    assert!(Rule::ALL.len() <= 32, "a link has room for 32 rules");
+    let mut index = 0;
+    while index < Rule::ALL.len() {
+        let number = Rule::ALL[index].columns().number;
+        assert!(
+            number as usize == index,
+            "a rule's number is its position, so add it at the end"
+        );
+        index += 1;
+    }
+};
+
+#[allow(missing_docs, reason = "`Row` describes the columns")]
+impl Rule {
+    pub fn label(self) -> &'static str {
+        translate(self.columns().label)
+    }
+
+    pub fn meaning(self) -> &'static str {
+        translate(self.columns().meaning)
+    }
+
+    pub fn line(self) -> &'static str {
+        self.columns().line
+    }
+
+    pub fn source(self) -> &'static str {
+        self.columns().source
+    }
+
+    pub fn titles(self) -> [&'static str; 2] {
+        self.columns().titles.map(translate)
+    }
+
+    /// Returns the fewest ballots with which it violates an invariant, or `None` if it cannot.
+    pub fn ballots(self, invariant: Invariant) -> Option<u32> {
+        let mut all = self.columns().ballots.iter();
+        all.find(|it| it.0 == invariant).map(|it| it.1)
+    }
+
+    /// Returns whether it can violate any invariant. A rule that only prevents progress cannot.
+    pub fn is_unsafe(self) -> bool {
+        !self.columns().ballots.is_empty()
+    }
+
+    pub fn is_variant(self) -> bool {
+        self.columns().is_variant
+    }
+
+    pub fn is_cyclic(self) -> bool {
+        self.columns().is_cyclic
+    }
+
+    pub fn reports_higher_votes(self) -> bool {
+        self.columns().reports_higher_votes
+    }
+
+    /// Returns the same rule in the released enum, if that has it.
+    pub fn released(self) -> Option<Mutation> {
+        Mutation::ALL.get(self as usize).copied()
+    }
+}
+
+impl From<Mutation> for Rule {
+    fn from(mutation: Mutation) -> Self {
+        Self::ALL[mutation as usize]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_row_is_complete() {
+        for rule in Rule::ALL {
+            let name = rule.name();
+            assert_eq!(Rule::named(name), Some(rule), "{name} is not unique");
+            assert!(rule.meaning().ends_with('.'), "{name} needs a meaning");
+            let texts = [rule.label(), rule.line()].into_iter().chain(rule.titles());
+            assert!(texts.map(str::len).min() > Some(0), "{name} lacks a text");
+            let source = rule.source();
+            assert!(
+                source.contains("PMS §") || source.contains("Phase"),
+                "{name}: {source}"
+            );
+            assert!(
+                !rule.is_variant() || !rule.is_unsafe(),
+                "{name} is not safe"
+            );
+        }
+        assert_eq!(Rule::named("no-such-rule"), None);
+    }
+
+    #[test]
+    fn the_released_enum_is_the_start_of_the_table() {
+        for mutation in Mutation::ALL {
+            assert_eq!(
+                format!("{:?}", Rule::from(mutation)),
+                format!("{mutation:?}")
+            );
+        }
+    }
+}
