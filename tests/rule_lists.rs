@@ -39,7 +39,12 @@ fn generate(path: &str, edit: impl Fn(&mut String)) {
 #[test]
 fn the_schema_lists_every_rule() {
     generate("schema/scenario.schema.json", |text| {
- splice(text, &["\"variants\": {", "\"maxItems\": "], ",", &rules(true).len().to_string());
+        splice(
+            text,
+            &["\"variants\": {", "\"maxItems\": "],
+            ",",
+            &rules(true).len().to_string(),
+        );
         for (name, rules) in [
             ("\n    \"rule\": {", rules(false)),
             ("\n    \"variant\": {", rules(true)),

@@ -1,8 +1,8 @@
 //! Tests the reference output of `paxos`: help, man page, shell completions, JSON schema and the list of scenarios.
 
-use paxos_playground::protocol::rule::Rule;
 use paxos_playground::protocol::multi;
-use paxos_playground::protocol::single::{Invariant};
+use paxos_playground::protocol::rule::Rule;
+use paxos_playground::protocol::single::Invariant;
 use paxos_playground::scenario::BUILT_IN;
 use serde_json::Value;
 
@@ -70,7 +70,8 @@ fn the_man_page_has_every_command_and_option() {
             assert!(text.contains(&option), "{command} {option}");
         }
     }
-    for name in Rule::ALL.map(Rule::name)
+    for name in Rule::ALL
+        .map(Rule::name)
         .into_iter()
         .chain(Invariant::ALL.map(Invariant::name))
     {
@@ -113,10 +114,12 @@ fn completions_include_every_command_option_and_name() {
             );
         }
         let ids = BUILT_IN.iter().map(|(id, _)| *id);
-        for name in Rule::ALL.map(Rule::name)
-            .into_iter()
-            .chain(ids)
-            .chain(["mermaid", "all", "acceptors"])
+        for name in
+            Rule::ALL
+                .map(Rule::name)
+                .into_iter()
+                .chain(ids)
+                .chain(["mermaid", "all", "acceptors"])
         {
             assert!(text.contains(name), "{shell}: {name}");
         }

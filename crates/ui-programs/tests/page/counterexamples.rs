@@ -6,7 +6,7 @@
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document};
-use paxos_ui::state::{Action, Build, CompareAction, NarrateAction};
+use paxos_ui::state::{Action, Build, CompareAction, ManualDelivery, NarrateAction, Runs};
 use paxos_view::view::description::Described as _;
 use paxos_view::view::diagram::{Diagram, Fate};
 use paxos_view::view::rails::ends_in_trunk;

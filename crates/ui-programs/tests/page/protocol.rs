@@ -8,7 +8,7 @@ use std::rc::Rc;
 use paxos_program::{Check, Engine, ProgramError, ProgramFile, QuickJs, Test};
 use paxos_sim::simulation::Millis;
 use paxos_ui::state::program::{Catalog, CodeAction, Document, Problem};
-use paxos_ui::state::{Action, Build, Page, TimeAction};
+use paxos_ui::state::{Action, Build, Page, Runs, TimeAction};
 use paxos_view::view::address::Wanted;
 use serde_json::{Value, json};
 

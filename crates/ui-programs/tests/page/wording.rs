@@ -2,7 +2,7 @@
 
 use paxos_program::playground::violated_by;
 use paxos_ui::state::program::{CodeAction, Document};
-use paxos_ui::state::{Action, Build, NarrateAction};
+use paxos_ui::state::{Action, Lessons, NarrateAction};
 
 use crate::counterexamples::suggested_bug;
 use crate::protocol::{catalog, example, paxos, with_document};

@@ -39,7 +39,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
                 // The live region is always present, because some screen readers ignore one that is inserted together
                 // with its text.
                 <div aria-live="polite">
-                    { (PARTS.progress_notice)(page, dispatch) }
+                    { (PARTS.stage.progress_notice)(page, dispatch) }
                     { for page.feedback.notices.iter().filter(|it| !it.is_error).map(notice) }
                 </div>
                 { for page.feedback.notices.iter().filter(|it| it.is_error).map(notice) }
@@ -62,7 +62,7 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
             Action::History(HistoryAction::Replay(run)),
         ),
         Offer::Notes(run) => plain_button(t!("Open my notes").into(), edit_notes(dispatch, run)),
-        Offer::SaveUnreadable | Offer::OpenOther => (PARTS.recovery_offer)(notice, dispatch),
+        Offer::SaveUnreadable | Offer::OpenOther => (PARTS.stage.recovery_offer)(notice, dispatch),
     }
 }
 

@@ -31,6 +31,18 @@ pub const PARTS: Parts = <Page as HasParts>::PARTS;
 /// The markup and behavior that differ between the builds. Each build also implements `Reducible` for `Page`, and
 /// defines the hook `use_session`, which connects the page to the URL and the browser's storage.
 pub struct Parts {
+    pub input: InputParts,
+    pub header: HeaderParts,
+    pub stage: StageParts,
+    pub card: CardParts,
+    pub side: SideColumnParts,
+    pub pair: PairParts,
+    pub sharing: SharingParts,
+    pub element: ElementApi,
+}
+
+/// How the page starts, and takes files and keys.
+pub struct InputParts {
     /// Runs before the first rendering, and returns whether that must wait for the built-in scenarios.
     pub begin_start: fn() -> bool,
     /// Creates the page that the URL requests.
@@ -41,7 +53,10 @@ pub struct Parts {
     pub open_files: fn(UserInput, &Page, &Dispatch),
     /// Handles a key before the shared shortcuts, and returns whether those must ignore it.
     pub intercepts_key: fn(&Page, &Dispatch, &KeyboardEvent) -> bool,
+}
 
+/// The header, and the dialogs that it opens.
+pub struct HeaderParts {
     /// Draws the header that replaces the sandbox's, if the screen has one. It takes the buttons for the views, and the
     /// theme that the URL requests.
     pub lesson_header: LessonHeader,
@@ -66,7 +81,10 @@ pub struct Parts {
     pub explanation: fn(ProtocolName) -> Html,
     /// The part of Help that explains the checks.
     pub checks_help: fn() -> Html,
+}
 
+/// The stage, and what stands above and below it.
+pub struct StageParts {
     /// The class of a stage without a log.
     pub stage_class: &'static str,
     /// The class that lays out a screen whose stage has no log.
@@ -87,7 +105,10 @@ pub struct Parts {
     pub progress_notice: Draw,
     /// The button of a notice about a saved session.
     pub recovery_offer: fn(&Notice, &Dispatch) -> Html,
+}
 
+/// The cards of processes and messages.
+pub struct CardParts {
     /// The state of a process, on its card.
     pub condition: fn(&Setup, &Cluster, ProcessId, &Process) -> Html,
     /// The button that shows only what a process knows.
@@ -98,7 +119,10 @@ pub struct Parts {
     pub edits_roles: fn(&Page) -> bool,
     /// The explanation of a kind of message, on its card.
     pub message_meaning: fn(Kind) -> Html,
+}
 
+/// The side column.
+pub struct SideColumnParts {
     /// Whether the open panels are saved for the next visit.
     pub saves_panels: bool,
     /// The cards that come first in the side column. The callback starts the model checker.
@@ -111,14 +135,20 @@ pub struct Parts {
     pub rules: Draw,
     /// The settings for quorums.
     pub quorums: fn(&Cluster, &Setup, &Dispatch) -> Html,
+}
 
+/// A comparison of two example programs.
+pub struct PairParts {
     /// The title of a *pair*, which is a comparison of two example programs.
     pub pair_title: fn(&Page) -> Option<String>,
     /// The caption of one side of a pair.
     pub pair_caption: fn(&Page, &SideBySide, usize) -> Option<Html>,
     /// The controls of a pair.
     pub pair_tools: fn(&Page, &SideBySide, &Dispatch) -> Option<Html>,
+}
 
+/// Links, exports and embeds of a run.
+pub struct SharingParts {
     /// Returns the link that shares a run.
     pub share_link: fn(&Page, Run) -> LinkOrFile,
     /// Says what that link opens.
@@ -133,8 +163,6 @@ pub struct Parts {
     pub answer_author: fn(&Page, &CustomEvent),
     /// Answers a request from `www/diagram.js` with the name and the value of a field.
     pub chart: fn(&Run, &JsValue) -> (&'static str, String),
-    /// The embed element's methods and events.
-    pub element: ElementApi,
 }
 
 type LessonHeader = fn(&Page, &Dispatch, &dyn Fn() -> Html, Option<&'static str>) -> Option<Html>;

@@ -15,30 +15,16 @@ use super::{
     Action, Advice, Dialog, EditorAction, Experiment, HistoryAction, HistoryEntry, OpenAction,
 };
 
-/// The behavior of a `Page` that differs between the builds. Each build implements it in its module `hooks`.
+/// The behavior of a `Page` that differs between the builds. Each build implements it, and the trait of each
+/// feature, in its module `hooks`.
 ///
 /// A default suits a build that lacks the feature. The constants also let the linker drop the code that a build never
 /// runs.
-pub trait Build {
+pub trait Build: Runs + Editing + Lessons + ManualDelivery + Comparing {
     /// The state of the code editor.
     type Editor: Clone + Default;
     /// The state of the tools that only this build has.
     type Tools: Clone + Default;
-
-    /// The most messages that a run may have in flight or held.
-    const MAX_IN_FLIGHT: Option<usize>;
-    /// Whether the page can ask quiz questions.
-    const HAS_QUIZ: bool;
-    /// Whether the page has the lessons of the built-in protocols.
-    const HAS_COURSE: bool;
-    /// Whether a process can join or be renamed without starting a new run.
-    const CHANGES_PROCESSES_MID_RUN: bool;
-    /// Whether the user can propose values outside the sandbox, such as in an embed without tools.
-    const PROPOSES_OUTSIDE_SANDBOX: bool;
-    /// Whether a run in manual delivery is simulated ahead, to the end of its script.
-    const FORECASTS_MANUAL_DELIVERY: bool;
-    /// Whether the event list takes the place of notes that an edit has made obsolete.
-    const EVENTS_REPLACE_NOTES: bool;
     /// Whether the plain words of a phrase can hold names and values, which a translator must leave alone.
     const HAS_NAMES_IN_WORDS: bool;
 
@@ -71,6 +57,20 @@ pub trait Build {
         (look(), true)
     }
 
+    /// Returns the title of the browser tab.
+    fn title(&self) -> String;
+
+    /// Returns the label of a dialog's button and its heading, if the build has its own.
+    fn dialog_words(_: Dialog) -> Option<(&'static str, &'static str)> {
+        None
+    }
+}
+
+/// Starting runs, and reading their outcome.
+pub trait Runs {
+    /// The most messages that a run may have in flight or held.
+    const MAX_IN_FLIGHT: Option<usize>;
+
     /// Returns the run with which the page starts.
     fn first_run(wanted: &Wanted) -> Run;
 
@@ -86,13 +86,32 @@ pub trait Build {
     /// Returns whether the shown run must stay in the session when another one is opened.
     fn is_own(&self) -> bool;
 
-    /// Returns the title of the browser tab.
-    fn title(&self) -> String;
+    /// Returns the name of the first property that a run has violated, and the time of the violation if it is known.
+    fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)>;
 
-    /// Returns the label of a dialog's button and its heading, if the build has its own.
-    fn dialog_words(_: Dialog) -> Option<(&'static str, &'static str)> {
+    /// Returns the chosen value and the first learned value.
+    fn decided(&self) -> [Option<String>; 2];
+
+    /// Returns whether a run has an outcome.
+    fn is_decided(run: &Run) -> bool;
+
+    /// Returns the lines that the processes have printed before the first event.
+    fn startup_output(_: &Run) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns the run that the model checker started from, while its counterexample is shown.
+    fn checked_run(&self) -> Option<RunId> {
         None
     }
+}
+
+/// What the user can change in a cluster, and do to it.
+pub trait Editing {
+    /// Whether a process can join or be renamed without starting a new run.
+    const CHANGES_PROCESSES_MID_RUN: bool;
+    /// Whether the user can propose values outside the sandbox, such as in an embed without tools.
+    const PROPOSES_OUTSIDE_SANDBOX: bool;
 
     /// Returns the roles, settings and pseudocode that the page offers for the shown run.
     fn profile(&self) -> &'static Profile;
@@ -115,17 +134,29 @@ pub trait Build {
     /// Returns whether processes with these roles may send each other messages.
     fn may_talk(one: Roles, other: Roles) -> bool;
 
-    /// Returns the name of the first property that a run has violated, and the time of the violation if it is known.
-    fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)>;
-
-    /// Returns the chosen value and the first learned value.
-    fn decided(&self) -> [Option<String>; 2];
-
-    /// Returns whether a run has an outcome.
-    fn is_decided(run: &Run) -> bool;
-
     /// Completes `advice` with what blocks the shown run, and with the actions that would unblock it.
     fn advise(&self, cluster: &Cluster, names: &Names, advice: Advice) -> Advice;
+
+    /// Prepares the shown run for random faults.
+    fn prepare_for_chaos(&mut self) {}
+
+    /// Starts a one-click experiment, such as crashing the leader.
+    fn run_experiment(&mut self, experiment: Experiment);
+
+    /// Returns the minimum pace at which the running experiment reaches its result in a few seconds.
+    fn experiment_pace(&self, _: &Run) -> Option<f64> {
+        None
+    }
+}
+
+/// Lessons, quiz questions and notes.
+pub trait Lessons {
+    /// Whether the page can ask quiz questions.
+    const HAS_QUIZ: bool;
+    /// Whether the page has the lessons of the built-in protocols.
+    const HAS_COURSE: bool;
+    /// Whether the event list takes the place of notes that an edit has made obsolete.
+    const EVENTS_REPLACE_NOTES: bool;
 
     /// Returns the notes that the user wrote on the shown run, without those that it came with.
     fn own_narration(&self) -> Option<Narration>;
@@ -133,10 +164,14 @@ pub trait Build {
     /// Returns whether Play pauses at the shown run's notes.
     fn plays_with_notes(&self) -> bool;
 
-    /// Returns the lines that the processes have printed before the first event.
-    fn startup_output(_: &Run) -> Vec<String> {
-        Vec::new()
-    }
+    /// Resumes the challenge of an entry of the browser's history.
+    fn restore_challenge(&mut self, _: &HistoryEntry) {}
+}
+
+/// Runs in which the user delivers each message.
+pub trait ManualDelivery {
+    /// Whether a run in manual delivery is simulated ahead, to the end of its script.
+    const FORECASTS_MANUAL_DELIVERY: bool;
 
     /// Returns whether playback goes on after a script that delivers messages has ended.
     fn continues_after_script(_: &Run) -> bool {
@@ -153,26 +188,10 @@ pub trait Build {
 
     /// Switches the shown run from manual to timed delivery.
     fn end_manual_delivery(&mut self);
+}
 
-    /// Prepares the shown run for random faults.
-    fn prepare_for_chaos(&mut self) {}
-
-    /// Starts a one-click experiment, such as crashing the leader.
-    fn run_experiment(&mut self, experiment: Experiment);
-
-    /// Returns the minimum pace at which the running experiment reaches its result in a few seconds.
-    fn experiment_pace(&self, _: &Run) -> Option<f64> {
-        None
-    }
-
-    /// Resumes the challenge of an entry of the browser's history.
-    fn restore_challenge(&mut self, _: &HistoryEntry) {}
-
-    /// Returns the run that the model checker started from, while its counterexample is shown.
-    fn checked_run(&self) -> Option<RunId> {
-        None
-    }
-
+/// Two runs side by side.
+pub trait Comparing {
     /// Opens the comparison that suits the shown run best.
     fn compare_any_rule(&mut self);
 

@@ -16,9 +16,9 @@ use crate::simulation::Millis;
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 
-use super::bookmark::Bookmark;
-use super::forecast::ForecastCache;
-use super::undo_step::UndoStep;
+use super::lessons::bookmark::Bookmark;
+use super::playback::forecast::ForecastCache;
+use super::runs::undo_step::UndoStep;
 use super::{Mode, Notice, StageItem, Tab, Tool, TraceState, UserInput};
 
 /// *Drafts*: values that are typed but not proposed yet, by process name.

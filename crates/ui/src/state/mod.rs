@@ -23,51 +23,18 @@
 //! - An *embed* is this page inside a frame of another site, the *host page*.
 
 mod action;
-mod advice;
-mod advising;
-mod announce;
-mod ballots;
-mod bookmark;
 mod build;
-mod capacity;
-mod chaos;
 mod choices;
-mod clock;
-mod cluster;
-mod compare;
-mod course;
-mod demo;
+mod editing;
 mod edition;
-mod exercise;
 mod features;
-mod forecast;
-mod history;
-mod lesson;
-#[cfg(target_arch = "wasm32")]
-pub mod library;
-pub mod log_room;
-mod manual_delivery;
-mod members;
-mod narrating;
-mod new_run;
-mod next_actions;
+mod lessons;
 mod notices;
 mod page;
-mod presentation_keys;
-mod presenting;
-mod quiz;
+mod playback;
 mod reduce;
-mod resume;
-mod sandbox;
+mod runs;
 mod screen;
-mod search;
-mod stale_card;
-mod teaching;
-mod text_script;
-mod time;
-mod trace;
-mod trace_import;
-mod undo_step;
 
 #[cfg(not(feature = "programs"))]
 mod built_in;
@@ -84,20 +51,23 @@ pub use action::{
     HistoryAction, LessonAction, NarrateAction, NoticeAction, OpenAction, ReadError, ScreenAction,
     TimeAction, UserInput, ViewAction,
 };
-pub use advice::Advice;
-pub use build::Build;
+pub use build::{Build, Comparing, Editing, Lessons, ManualDelivery, Runs};
 pub use choices::{
     BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
 };
-pub use clock::Clock;
-pub use compare::{branch_name, shown_branch};
-pub use course::CoursePosition;
-pub use demo::front_frame;
+pub use editing::advice::Advice;
 pub use edition::{enable_tools, has_tools};
-pub use exercise::Suggestion;
-pub use forecast::{Forecast, Mark, violation};
+pub use lessons::course::CoursePosition;
+pub use lessons::demo::front_frame;
+pub use lessons::exercise::Suggestion;
+#[cfg(target_arch = "wasm32")]
+pub use lessons::library;
+pub use lessons::search::matches_query;
+pub use lessons::teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
 pub use notices::{Notice, Offer};
 pub use page::{Page, Playback, SideBySide};
-pub use search::matches_query;
-pub use teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
-pub use trace::{TraceAction, TraceState, Validation};
+pub use playback::clock::Clock;
+pub use playback::forecast::{Forecast, Mark, violation};
+pub use playback::log_room;
+pub use runs::compare::{branch_name, shown_branch};
+pub use runs::trace::{TraceAction, TraceState, Validation};

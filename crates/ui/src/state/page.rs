@@ -22,8 +22,8 @@ use crate::view::pace::pace;
 use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
-use super::forecast::Forecast;
-use super::{Build, Dialog, DialogAction, Mode, Screen, Teaching};
+use super::playback::forecast::Forecast;
+use super::{Build, Dialog, DialogAction, Editing, ManualDelivery, Mode, Runs, Screen, Teaching};
 
 /// Everything that the page shows.
 ///

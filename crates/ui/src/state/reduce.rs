@@ -14,8 +14,8 @@ use crate::view::address::Controls;
 use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
 use super::{
-    Action, Build, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
-    OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
+    Action, Build, ChallengeAction, ClusterAction, Editing, LessonAction, Lessons, Mode, Notice,
+    NoticeAction, Offer, OpenAction, Page, Runs, Screen, StageItem, TimeAction, Tool, ViewAction,
 };
 
 impl Page {

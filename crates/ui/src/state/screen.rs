@@ -2,10 +2,10 @@
 
 use crate::scenario::{LIVE, built_in};
 
-use super::history::OPEN;
+use super::runs::history::OPEN;
 use super::{
-    Action, Build, ChallengeAction, HistoryEntry, Mode, NarrateAction, OpenAction, Page, Screen,
-    ScreenAction, TraceAction,
+    Action, ChallengeAction, HistoryEntry, Lessons, Mode, NarrateAction, OpenAction, Page, Runs,
+    Screen, ScreenAction, TraceAction,
 };
 
 impl Page {

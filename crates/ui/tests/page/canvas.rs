@@ -8,7 +8,7 @@ use paxos_scenario::scenario::Place;
 use paxos_sim::base::Value;
 use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
-    Action, Build, ClusterAction, CompareAction, Mode, OpenAction, StageItem, TimeAction, Tool,
+    Action, ClusterAction, CompareAction, Mode, OpenAction, Runs, StageItem, TimeAction, Tool,
     ViewAction,
 };
 use paxos_view::view::arrange::arranged;

@@ -5,7 +5,7 @@
 use paxos_scenario::scenario::{BUILT_IN, COURSE};
 use paxos_sim::simulation::Millis;
 use paxos_ui::state::{
-    Action, Build, CoursePosition, LessonAction, OpenAction, QuestionPhase, Screen, ScreenAction,
+    Action, CoursePosition, Editing, LessonAction, OpenAction, QuestionPhase, Screen, ScreenAction,
     TeachAction, TimeAction,
 };
 

@@ -12,9 +12,9 @@ use paxos_scenario::scenario::{BUILT_IN, Scenario};
 use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::{Command, Millis, Setup};
 use paxos_ui::state::{
-    Action, Build, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
-    NoticeAction, OpenAction, Page, QuestionPhase, Screen, ScreenAction, StageItem, TeachAction,
-    TimeAction, ViewAction,
+    Action, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
+    NoticeAction, OpenAction, Page, QuestionPhase, Runs, Screen, ScreenAction, StageItem,
+    TeachAction, TimeAction, ViewAction,
 };
 use paxos_view::view::arrange::arranged;
 

@@ -9,7 +9,7 @@ use paxos_sim::base::{Amnesia, ProcessId};
 use paxos_sim::simulation::{Command, Names, Roles};
 use paxos_ui::Active;
 use paxos_ui::state::{
-    Action, Build, Clock, ClusterAction, HistoryAction, Mode, Offer, OpenAction, Page, Screen,
+    Action, Clock, ClusterAction, HistoryAction, Mode, Offer, OpenAction, Page, Runs, Screen,
     ScreenAction, TimeAction,
 };
 use paxos_view::view::address;

@@ -24,7 +24,7 @@ use std::rc::Rc;
 use yew::{Reducible, html};
 
 use super::log_table::log_stage::log_stage;
-use super::parts::{ElementApi, HasParts, Parts};
+use super::parts::{self, ElementApi, HasParts, Parts};
 use super::state::{Action, Build, Page, Screen, Tab};
 use crate::base::mark;
 use crate::view::ledger::Ledger;
@@ -47,67 +47,75 @@ impl Reducible for Page {
 
 impl HasParts for Page {
     const PARTS: Parts = Parts {
-        begin_start: || {
-            session::tab_session::begin_opening();
-            waiting::start_needs_library()
+        input: parts::InputParts {
+            begin_start: || {
+                session::tab_session::begin_opening();
+                waiting::start_needs_library()
+            },
+            open: start::open,
+            before_import: import::validator::clear_hidden_flags,
+            open_files: import::open::open_files,
+            intercepts_key: shell::front_page::intercepts_key,
         },
-        open: start::open,
-        before_import: import::validator::clear_hidden_flags,
-        open_files: import::open::open_files,
-        intercepts_key: shell::front_page::intercepts_key,
-
-        lesson_header: |page, dispatch, views, theme| {
-            (page.screen != Screen::Build)
-                .then(|| shell::lesson_header::header(page, dispatch, views(), theme))
+        header: parts::HeaderParts {
+            lesson_header: |page, dispatch, views, theme| {
+                (page.screen != Screen::Build)
+                    .then(|| shell::lesson_header::header(page, dispatch, views(), theme))
+            },
+            brand: navigation::brand,
+            library: lessons::library::library,
+            protocols: navigation::protocols,
+            badge: sandbox::rules::badge,
+            header_tabs: [(Tab::Rules, mark!("Rules")), (Tab::Events, mark!("Events"))],
+            panel_buttons: tools::panel_buttons,
+            more_tools: tools::more_tools,
+            compare_label: mark!("Compare: the same run with and without a rule"),
+            explanation: shell::protocol_help::explanation,
+            checks_help: shell::protocol_help::checks_help,
         },
-        brand: navigation::brand,
-        library: lessons::library::library,
-        protocols: navigation::protocols,
-        badge: sandbox::rules::badge,
-        header_tabs: [(Tab::Rules, mark!("Rules")), (Tab::Events, mark!("Events"))],
-        panel_buttons: tools::panel_buttons,
-        more_tools: tools::more_tools,
-        compare_label: mark!("Compare: the same run with and without a rule"),
-        explanation: shell::protocol_help::explanation,
-        checks_help: shell::protocol_help::checks_help,
-
-        stage_class: "card-stage",
-        screen_class: Some("stage-first"),
-        max_drawn_messages: 2_000,
-        log_stage: log_stage::<Ledger>,
-        ballot_panel: |page, painter, dispatch| html! { <BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> },
-        experiments: sandbox::experiments::experiments,
-        banner: sandbox::status::changed_rules_banner,
-        status: sandbox::status::status,
-        progress_notice: trace_check::progress_notice,
-        recovery_offer: details::recovery_offer,
-
-        condition: details::condition,
-        see_as: sandbox::see_as::see_as_button,
-        amnesia: sandbox::cards::amnesia,
-        edits_roles: |_| true,
-        message_meaning: |kind| html! { <p class="nothing">{ sandbox::cards::meaning(kind) }</p> },
-
-        saves_panels: true,
-        cards: tools::cards,
-        follow_suggestion: lessons::suggestion::follow_suggestion,
-        checker: tools::checker,
-        rules: sandbox::rules::rules,
-        quorums: sandbox::quorums::quorums,
-
-        pair_title: |_| None,
-        pair_caption: |_, _, _| None,
-        pair_tools: |_, _, _| None,
-
-        share_link: sharing::share_link,
-        link_contents: mark!(
-            "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there."
-        ),
-        links_comparisons: true,
-        sharing_hint: sharing::sharing_hint,
-        playground_url: sharing::playground_url,
-        answer_author: sharing::answer_author,
-        chart: sharing::chart,
+        stage: parts::StageParts {
+            stage_class: "card-stage",
+            screen_class: Some("stage-first"),
+            max_drawn_messages: 2_000,
+            log_stage: log_stage::<Ledger>,
+            ballot_panel: |page, painter, dispatch| html! { <BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> },
+            experiments: sandbox::experiments::experiments,
+            banner: sandbox::status::changed_rules_banner,
+            status: sandbox::status::status,
+            progress_notice: trace_check::progress_notice,
+            recovery_offer: details::recovery_offer,
+        },
+        card: parts::CardParts {
+            condition: details::condition,
+            see_as: sandbox::see_as::see_as_button,
+            amnesia: sandbox::cards::amnesia,
+            edits_roles: |_| true,
+            message_meaning: |kind| html! { <p class="nothing">{ sandbox::cards::meaning(kind) }</p> },
+        },
+        side: parts::SideColumnParts {
+            saves_panels: true,
+            cards: tools::cards,
+            follow_suggestion: lessons::suggestion::follow_suggestion,
+            checker: tools::checker,
+            rules: sandbox::rules::rules,
+            quorums: sandbox::quorums::quorums,
+        },
+        pair: parts::PairParts {
+            pair_title: |_| None,
+            pair_caption: |_, _, _| None,
+            pair_tools: |_, _, _| None,
+        },
+        sharing: parts::SharingParts {
+            share_link: sharing::share_link,
+            link_contents: mark!(
+                "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there."
+            ),
+            links_comparisons: true,
+            sharing_hint: sharing::sharing_hint,
+            playground_url: sharing::playground_url,
+            answer_author: sharing::answer_author,
+            chart: sharing::chart,
+        },
         element: ElementApi {
             state: element::current_state,
             ready_state: |page, _| element::current_state(page, false),

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
-use crate::app::state::{Action, Build, Dispatch, OpenAction, Page, Screen, ScreenAction};
+use crate::app::state::{Action, Dispatch, Editing, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
 use crate::base::i18n::translate;
 use crate::base::t;

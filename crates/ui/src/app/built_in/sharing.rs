@@ -9,7 +9,7 @@ use web_sys::CustomEvent;
 use yew::{Html, html};
 
 use super::session::comparison_url::comparison_url;
-use crate::app::state::{Build, Dispatch, Page};
+use crate::app::state::{Dispatch, Page, Runs};
 use crate::base::t;
 use crate::history::{Run, Session};
 use crate::scenario::{Authoring, Narration, Scenario, View, built_in};

@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::app::parts::PARTS;
 use crate::app::session::share::share;
 use crate::app::state::{
-    Action, BranchRef, Build, CompareAction, Dispatch, Page, SideBySide, branch_name, shown_branch,
+    Action, BranchRef, CompareAction, Comparing, Dispatch, Page, SideBySide, branch_name,
+    shown_branch,
 };
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::choice::Choice;
@@ -21,7 +22,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
     };
-    let (session, pair) = (page.session.borrow(), (PARTS.pair_title)(page));
+    let (session, pair) = (page.session.borrow(), (PARTS.pair.pair_title)(page));
     let about = match side_by_side.comparison.any_rule {
         Some(rule) => t!("What if… {rule}?", rule = lower(rule.label())),
         None => pair
@@ -31,7 +32,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
     let swap = Action::Compare(CompareAction::Swap);
     html! {
         <header class="top lesson">
-            { (PARTS.brand)(dispatch) }
+            { (PARTS.header.brand)(dispatch) }
             <p class="crumb"><b>{ t!("Compare") }</b><span>{ about }</span></p>
             <Menu label={t!("More")} sign="⋯">
                 { button(dispatch, swap, None, t!("Swap sides").into(), None) }

@@ -22,7 +22,7 @@ use crate::app::notices::notices;
 use crate::app::parts::PARTS;
 use crate::app::playback::clock::use_clock;
 use crate::app::rich_text::{with_label, with_space};
-use crate::app::state::{Action, Build, CompareAction, Dispatch, Page, SideBySide};
+use crate::app::state::{Action, CompareAction, Comparing, Dispatch, Page, SideBySide};
 use crate::base::i18n::full_stop;
 use crate::base::t;
 use crate::compare::{Comparison, Parting};
@@ -59,7 +59,7 @@ pub fn Compare(props: &CompareProps) -> Html {
     });
     // Show the scrubber without the diagram in a small embed, and for a pair, whose runs have no events in common.
     let alone = embed.is_some_and(|controls| controls != Controls::Full)
-        || (PARTS.pair_title)(page).is_some();
+        || (PARTS.pair.pair_title)(page).is_some();
     let rails = scrubber::rails(&side_by_side.comparison, size);
     // The diagram does not depend on the displayed time, so memoize it.
     let about = (
@@ -107,8 +107,8 @@ pub fn Compare(props: &CompareProps) -> Html {
                 <div class="pair">{ for halves(props, &animator, &stages) }</div>
                 if shown {
                     { scrubber.draw(&rails, &drawing) }
-                    { (PARTS.pair_tools)(page, side_by_side, dispatch).unwrap_or_else(|| divergence(&side_by_side.comparison)) }
-                    if embed.is_some() { { open_in_playground(&(PARTS.playground_url)(page)) } }
+                    { (PARTS.pair.pair_tools)(page, side_by_side, dispatch).unwrap_or_else(|| divergence(&side_by_side.comparison)) }
+                    if embed.is_some() { { open_in_playground(&(PARTS.sharing.playground_url)(page)) } }
                 }
             </main>
         </>
@@ -131,7 +131,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
     // “Keep this one” chooses between branches of the user's run. Do not offer it for two versions of a program's code,
     // which share one branch, or for a pair, which is not the user's run.
     let is_about_code = Page::compares_versions(&side_by_side.comparison)
-        || (PARTS.pair_title)(&props.page).is_some();
+        || (PARTS.pair.pair_title)(&props.page).is_some();
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
         let side = &side_by_side.comparison.sides[index];
         let keep = {
@@ -155,7 +155,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
                 <div class="seen" inert={true}>
                     { stage_of(&side_by_side.pages[index], &painter, dispatch, &stages[index], TablePlace::Behind) }
                 </div>
-                { (PARTS.pair_caption)(&props.page, side_by_side, index).unwrap_or(ending) }
+                { (PARTS.pair.pair_caption)(&props.page, side_by_side, index).unwrap_or(ending) }
             </section>
         }
     };

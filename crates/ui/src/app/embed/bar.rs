@@ -154,7 +154,7 @@ fn progress(at: Option<usize>, count: usize) -> Html {
 /// Draws the link that opens the shown run in the full playground. If `page` is `None`, the link opens the playground
 /// without a run.
 pub(super) fn open(page: Option<&Page>) -> Html {
-    open_in_playground(&page.map_or("./".into(), PARTS.playground_url))
+    open_in_playground(&page.map_or("./".into(), PARTS.sharing.playground_url))
 }
 
 /// Draws the link that opens this URL of the playground in a new tab.

@@ -62,7 +62,7 @@ pub fn embedded(
             <h1 class="unseen">{ title }</h1>
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
-            if !hidden { { (PARTS.banner)(page) } }
+            if !hidden { { (PARTS.stage.banner)(page) } }
             if let Some(view) = view {
                 { chart(&page.playback(), view) }
             } else {
@@ -123,7 +123,7 @@ fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     html! {
         <section class={classes!("say", (!notes_apply).then_some("own"))} aria-label={t!("Note")}>
             if full { { lesson_card(page, dispatch) } } else { { caption(page, session.run()) } }
-            if notes_apply { { violation_line(page) } } else { { (PARTS.status)(page, dispatch) } }
+            if notes_apply { { violation_line(page) } } else { { (PARTS.stage.status)(page, dispatch) } }
         </section>
     }
 }

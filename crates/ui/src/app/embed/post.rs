@@ -40,7 +40,8 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::parts::PARTS;
 use crate::app::state::library::{NOT_LOADED, after_download, is_downloading};
 use crate::app::state::{
-    Action, Build, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
+    Action, Build, Dispatch, Lessons, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction,
+    has_tools,
 };
 use crate::app::timeline::{CHART_EVENT, answer_chart};
 use crate::base::{hundredths, t};
@@ -135,7 +136,7 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
         if let Some(input) = page.imports.unread.take()
             && has_tools()
         {
-            (PARTS.open_files)(input, &page, &host.dispatch);
+            (PARTS.input.open_files)(input, &page, &host.dispatch);
         }
         // In quiz mode, use a generic title, because a scenario's title would often give away the answer.
         let title = match page.is_quiz_on() {
@@ -201,7 +202,7 @@ impl Host {
         if has_tools() && wanted.embed.is_none() {
             load_print_styles();
             return on_window(dialog::REQUEST_EVENT, move |event| {
-                (PARTS.answer_author)(&host.page.borrow(), event.unchecked_ref());
+                (PARTS.sharing.answer_author)(&host.page.borrow(), event.unchecked_ref());
             });
         }
         // In an embed, the host page picks the theme, and the reader's saved choice does not apply.

@@ -11,7 +11,7 @@ use crate::app::state::{Action, Dispatch, OpenAction, ReadError, UserInput};
 
 /// Queues files or text for reading.
 pub fn take(input: UserInput, dispatch: &Dispatch) {
-    (PARTS.before_import)();
+    (PARTS.input.before_import)();
     dispatch.dispatch(Action::Open(OpenAction::Import(input)));
 }
 

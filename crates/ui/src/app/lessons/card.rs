@@ -20,8 +20,8 @@ use super::quiz::{self, answers};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
 use crate::app::state::{
-    Action, Build, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction,
-    NarrateAction, Page, Screen, ScreenAction, TimeAction,
+    Action, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction, Lessons,
+    NarrateAction, Page, Runs, Screen, ScreenAction, TimeAction,
 };
 
 /// Draws the card, if a lesson, a narration, an experiment or a quiz question is shown.
@@ -258,7 +258,8 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             )
         });
     let may_retry = is_diverted && !is_done && !page.is_sandbox() && page.suggestion().is_some();
-    let follow = (end.is_some() || may_retry).then(|| (PARTS.follow_suggestion)(page, dispatch));
+    let follow =
+        (end.is_some() || may_retry).then(|| (PARTS.side.follow_suggestion)(page, dispatch));
     let is_caption =
         page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
     html! {

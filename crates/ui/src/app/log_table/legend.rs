@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::log_table::TablePlace;
-use crate::app::state::{Action, Build, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, Dispatch, Editing, Page, ViewAction};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::drawing::markup;
 use crate::base::i18n::translate;

@@ -14,7 +14,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::log_room::Room;
-use crate::app::state::{Build, CoursePosition, Dispatch, Page};
+use crate::app::state::{CoursePosition, Dispatch, Editing, Page};
 use crate::base::t;
 use crate::history::Run;
 use crate::view::ledger::Ledger;
@@ -29,7 +29,7 @@ pub fn stage_of(
     place: TablePlace,
 ) -> Html {
     if page.profile().has_panel {
-        return (PARTS.log_stage)(page, painter, dispatch, svg);
+        return (PARTS.stage.log_stage)(page, painter, dispatch, svg);
     }
     let shared = match place {
         TablePlace::Beside if page.shows_ballots() => Some("with-table"),
@@ -38,9 +38,9 @@ pub fn stage_of(
     };
     // The canvas stays mounted while the table comes and goes, so that its processes stay where they are.
     html! {
-        <div class={classes!(PARTS.stage_class, shared)}>
+        <div class={classes!(PARTS.stage.stage_class, shared)}>
             <div class="canvas"><Stage page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} svg={svg.clone()} /></div>
-            if shared.is_some() { { (PARTS.ballot_panel)(page, painter, dispatch) } }
+            if shared.is_some() { { (PARTS.stage.ballot_panel)(page, painter, dispatch) } }
         </div>
     }
 }

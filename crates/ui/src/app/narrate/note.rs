@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, Build, Dispatch, NarrateAction, Page};
+use crate::app::state::{Action, Dispatch, Editing, NarrateAction, Page};
 use crate::app::widgets::buttons::{plain_button, press};
 use crate::app::widgets::choice::Choice;
 use crate::base::t;

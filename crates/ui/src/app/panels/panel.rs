@@ -12,7 +12,7 @@ use crate::app::browser::dom::{ONE_COLUMN, closest, find, reveal, window_size};
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::storage::{read, write};
 use crate::app::parts::PARTS;
-use crate::app::state::{Action, Build, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, Dispatch, ManualDelivery, Page, Runs, ViewAction};
 use crate::app::widgets::menu::opener;
 
 /// The storage key for which panels are open on the sandbox screen, saved as words such as `Events Diagram Check`.
@@ -60,7 +60,7 @@ pub struct OpenPanel {
 /// saves which panels are open whenever that changes.
 #[hook]
 pub fn use_panel(page: &Page) -> OpenPanel {
-    let is_saved = PARTS.saves_panels && page.is_sandbox() && page.embed.is_none();
+    let is_saved = PARTS.side.saves_panels && page.is_sandbox() && page.embed.is_none();
     let panel = OpenPanel {
         panel: use_state_eq(|| (is_saved && was_open("Check")).then_some(Panel::Check)),
         opener: use_mut_ref(|| None),

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::network::network;
 use crate::app::parts::PARTS;
-use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, Timing};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, Timing};
 use crate::app::widgets::buttons::close_button;
 use crate::app::widgets::choice::Choice;
 use crate::base::i18n::translate;
@@ -27,7 +27,7 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
-            { (PARTS.quorums)(run.cluster(), setup, dispatch) }
+            { (PARTS.side.quorums)(run.cluster(), setup, dispatch) }
             <h3>{ t!("Network") }</h3>
             { network(page, run.cluster(), dispatch) }
         </section>

@@ -77,7 +77,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.panels.tab {
                     Tab::Events => html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> },
-                    Tab::Rules => (PARTS.rules)(page, dispatch),
+                    Tab::Rules => (PARTS.side.rules)(page, dispatch),
                     Tab::State => process_states(page),
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
                 } }

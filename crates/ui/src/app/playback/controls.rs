@@ -12,7 +12,7 @@ use super::scrubber::scrubber;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::after_rendering;
 use crate::app::state::{
-    Action, Build, Dispatch, HistoryAction, NarrateAction, OpenAction, Page, TimeAction,
+    Action, Dispatch, HistoryAction, ManualDelivery, NarrateAction, OpenAction, Page, TimeAction,
 };
 use crate::app::widgets::buttons::{press, shape_icon as icon};
 use crate::app::widgets::choice::Choice;

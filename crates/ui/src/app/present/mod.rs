@@ -33,7 +33,7 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             <div class="theatre">
                 { notices(page, dispatch) }
                 { note_aloud(page) }
-                { (PARTS.banner)(page) }
+                { (PARTS.stage.banner)(page) }
                 { stage.clone() }
             </div>
             // Magnification leaves little width, so the caption is below the stage instead of beside it.

@@ -13,7 +13,7 @@ use crate::app::log_table::grid::{self, Entry, Grid};
 use crate::app::log_table::log_stage::LogReader;
 use crate::app::playback::painter::Painter;
 use crate::app::state::log_room::{Room, SLOT};
-use crate::app::state::{Build, Page};
+use crate::app::state::{Page, Runs};
 use crate::base::shorten_name;
 use crate::history::Run;
 use crate::view::description::Described;

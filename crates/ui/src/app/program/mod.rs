@@ -24,8 +24,8 @@ use paxos_program::playground::Clients;
 use yew::{Html, Reducible, html};
 
 use super::log_table::log_stage::log_stage;
-use super::parts::{ElementApi, HasParts, Parts};
-use super::state::{Action, Build, Page, Tab};
+use super::parts::{self, ElementApi, HasParts, Parts};
+use super::state::{Action, Build, Editing, Page, Tab};
 use crate::simulation::Roles;
 
 pub use session::use_session;
@@ -45,61 +45,69 @@ impl HasParts for Page {
     /// The verdict below the code takes the place of the invariants' badge and of the model checker's panel. Programs have
     /// no lessons, traces or experiments, and the page cannot tell which of their variables are ballots.
     const PARTS: Parts = Parts {
-        begin_start: || false,
-        open: navigation::open,
-        before_import: || {},
-        open_files: navigation::open_files,
-        intercepts_key: |_, _, _| false,
-
-        lesson_header: |_, _, _, _| None,
-        brand: site_links::brand,
-        library: library::library,
-        protocols: site_links::protocols,
-        badge: |_, _| Html::default(),
-        header_tabs: [(Tab::Events, "Events"), (Tab::Rules, "Rules")],
-        panel_buttons: |_, _, _, _| Html::default(),
-        more_tools: |_, _| Html::default(),
-        compare_label: "Compare: the same run with the code that last passed",
-        explanation: help::explanation,
-        checks_help: help::checks_help,
-
-        stage_class: "bare-stage",
-        screen_class: None,
-        // A program can flood the network by mistake, which would stall the editor.
-        max_drawn_messages: 200,
-        log_stage: log_stage::<Clients>,
-        ballot_panel: |_, _, _| Html::default(),
-        experiments: |_, _| Html::default(),
-        banner: state_views::banner,
-        status: state_views::status,
-        progress_notice: |_, _| Html::default(),
-        recovery_offer: |_, _| Html::default(),
-
-        condition: state_views::condition,
-        see_as: |_, _, _, _| Html::default(),
-        amnesia: |_, _, _, _| Html::default(),
-        // If a program runs on servers, each has every role.
-        edits_roles: |page| page.profile().offers(Roles::ACCEPTOR),
-        message_meaning: |_| Html::default(),
-
-        saves_panels: false,
-        cards: |_, _, _| Html::default(),
-        follow_suggestion: |_, _| None,
-        checker: |_, _, _, _| Html::default(),
-        rules: help::rules,
-        quorums: |_, _, _| html! { <p class="nothing">{ "Quorums and timeouts are up to your code." }</p> },
-
-        pair_title: pair::pair_title,
-        pair_caption: pair::pair_caption,
-        pair_tools: pair::pair_tools,
-
-        share_link: sharing::share_link,
-        link_contents: "Anyone who opens this link gets the code and this run, with its notes.",
-        links_comparisons: false,
-        sharing_hint: sharing::sharing_hint,
-        playground_url: sharing::playground_url,
-        answer_author: sharing::answer_author,
-        chart: sharing::chart,
+        input: parts::InputParts {
+            begin_start: || false,
+            open: navigation::open,
+            before_import: || {},
+            open_files: navigation::open_files,
+            intercepts_key: |_, _, _| false,
+        },
+        header: parts::HeaderParts {
+            lesson_header: |_, _, _, _| None,
+            brand: site_links::brand,
+            library: library::library,
+            protocols: site_links::protocols,
+            badge: |_, _| Html::default(),
+            header_tabs: [(Tab::Events, "Events"), (Tab::Rules, "Rules")],
+            panel_buttons: |_, _, _, _| Html::default(),
+            more_tools: |_, _| Html::default(),
+            compare_label: "Compare: the same run with the code that last passed",
+            explanation: help::explanation,
+            checks_help: help::checks_help,
+        },
+        stage: parts::StageParts {
+            stage_class: "bare-stage",
+            screen_class: None,
+            // A program can flood the network by mistake, which would stall the editor.
+            max_drawn_messages: 200,
+            log_stage: log_stage::<Clients>,
+            ballot_panel: |_, _, _| Html::default(),
+            experiments: |_, _| Html::default(),
+            banner: state_views::banner,
+            status: state_views::status,
+            progress_notice: |_, _| Html::default(),
+            recovery_offer: |_, _| Html::default(),
+        },
+        card: parts::CardParts {
+            condition: state_views::condition,
+            see_as: |_, _, _, _| Html::default(),
+            amnesia: |_, _, _, _| Html::default(),
+            // If a program runs on servers, each has every role.
+            edits_roles: |page| page.profile().offers(Roles::ACCEPTOR),
+            message_meaning: |_| Html::default(),
+        },
+        side: parts::SideColumnParts {
+            saves_panels: false,
+            cards: |_, _, _| Html::default(),
+            follow_suggestion: |_, _| None,
+            checker: |_, _, _, _| Html::default(),
+            rules: help::rules,
+            quorums: |_, _, _| html! { <p class="nothing">{ "Quorums and timeouts are up to your code." }</p> },
+        },
+        pair: parts::PairParts {
+            pair_title: pair::pair_title,
+            pair_caption: pair::pair_caption,
+            pair_tools: pair::pair_tools,
+        },
+        sharing: parts::SharingParts {
+            share_link: sharing::share_link,
+            link_contents: "Anyone who opens this link gets the code and this run, with its notes.",
+            links_comparisons: false,
+            sharing_hint: sharing::sharing_hint,
+            playground_url: sharing::playground_url,
+            answer_author: sharing::answer_author,
+            chart: sharing::chart,
+        },
         element: ElementApi {
             state: element::current_state,
             ready_state: element::current_state,

@@ -8,7 +8,7 @@ use super::markup::on_code;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
 use crate::app::state::program::{CodeAction, Request, sentence};
-use crate::app::state::{Build, Dispatch, Page, Tab};
+use crate::app::state::{Dispatch, ManualDelivery, Page, Tab};
 use crate::base::{ProcessId, shorten};
 use crate::history::Run;
 use crate::simulation::{Cluster, Process, Setup};

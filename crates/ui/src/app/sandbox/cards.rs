@@ -126,7 +126,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         html! {
             <>
                 <p>{ look.phrase(&way) }</p>
-                { (PARTS.message_meaning)(message.kind()) }
+                { (PARTS.card.message_meaning)(message.kind()) }
                 { message_actions(cluster, dispatch, envelope) }
                 if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }
             </>

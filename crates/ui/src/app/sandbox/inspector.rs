@@ -14,7 +14,7 @@ use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, sho
 use super::cards::{card_name, link_actions, process_actions};
 use super::propose::propose_form;
 use crate::app::state::has_tools;
-use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
 
 /// The maximum number of network links that are listed.
 const MAX_PEERS: usize = 24;
@@ -41,12 +41,12 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 { close_button(t!("Close the card of {name}").into(), close) }
             </header>
             // A client has no state to list here. Its replies are shown in its timeline instead.
-            if !spec.roles.client { { (PARTS.condition)(setup, cluster, id, process) } }
+            if !spec.roles.client { { (PARTS.card.condition)(setup, cluster, id, process) } }
             // A proposer or a client gets a form to propose a value or send a command.
             if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || Page::PROPOSES_OUTSIDE_SANDBOX || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
-                if page.embed.is_none() { { (PARTS.see_as)(page, run, dispatch, id) } }
+                if page.embed.is_none() { { (PARTS.card.see_as)(page, run, dispatch, id) } }
                 if can_edit && is_server { { membership_actions(cluster, dispatch, id, name) } }
                 else if can_edit { { button(dispatch, remove, None, t!("Remove {name}").into(), None) } }
             </div>
@@ -55,8 +55,8 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             }
             if can_edit {
                 // A client is not a server, and cannot become one.
-                if !spec.roles.client && (PARTS.edits_roles)(page) { { roles(dispatch, id, spec.roles) } }
-                if spec.roles.acceptor { { (PARTS.amnesia)(setup, cluster, dispatch, id) } }
+                if !spec.roles.client && (PARTS.card.edits_roles)(page) { { roles(dispatch, id, spec.roles) } }
+                if spec.roles.acceptor { { (PARTS.card.amnesia)(setup, cluster, dispatch, id) } }
                 if !peers.is_empty() {
                     <details>
                         <summary>{ t!("Links") }</summary>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
-use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::view::area::Area;

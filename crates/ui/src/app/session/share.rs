@@ -27,7 +27,7 @@ const COMFORTABLE: usize = 2_000;
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
         let key = format!("{:?}", page.session.borrow().run().id());
-        html! { <>{ (PARTS.sharing_hint)(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
+        html! { <>{ (PARTS.sharing.sharing_hint)(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
     })
 }
 
@@ -59,7 +59,7 @@ impl Shared {
                 run.apply(command);
             }
         });
-        match (PARTS.share_link)(page, run) {
+        match (PARTS.sharing.share_link)(page, run) {
             Ok(link) => Self::Link(here() + &link),
             Err((why, name, text)) => Self::File {
                 why,
@@ -140,7 +140,7 @@ pub fn Share(props: &ShareProps) -> Html {
             move || revoke(&shared)
         });
     }
-    let compares = props.page.side_by_side().is_some() && PARTS.links_comparisons;
+    let compares = props.page.side_by_side().is_some() && PARTS.sharing.links_comparisons;
     let moment = match &*shared {
         Shared::Link(link) => link_section(link, compares, *copied, field, &again),
         Shared::File { why, name, url } => html! {
@@ -191,7 +191,7 @@ fn link_section(
     };
     html! {
         <>
-            <p>{ if compares { t!("Anyone who opens this link sees these two runs side by side.") } else { translate(PARTS.link_contents) } }</p>
+            <p>{ if compares { t!("Anyone who opens this link sees these two runs side by side.") } else { translate(PARTS.sharing.link_contents) } }</p>
             <p class="address">
                 <input ref={field} type="text" readonly=true aria-label={t!("URL" @ "Link")} value={link.to_owned()} />
                 { plain_button(t!("Copy").into(), again.reform(|_: MouseEvent| ())) }

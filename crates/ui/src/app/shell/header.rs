@@ -15,7 +15,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
-use crate::app::state::{Action, Build, Dispatch, Page, Tab, ViewAction};
+use crate::app::state::{Action, Dispatch, Lessons, Page, Runs, Tab, ViewAction};
 use crate::app::timeline::any_rule;
 use crate::app::toolbar::tools::{build_tools, chaos, view_tools};
 use crate::app::widgets::buttons::press;
@@ -98,43 +98,43 @@ fn Header(props: &HeaderProps) -> Html {
         )
     });
     let views = || html! { <>{ diagram.clone() }{ ballots.clone() }{ opens(Panel::Details, t!("Events")) }{ opens(Panel::Check, t!("opens English" @ "Check")) }</> };
-    if let Some(header) = (PARTS.lesson_header)(page, dispatch, &views, theme) {
+    if let Some(header) = (PARTS.header.lesson_header)(page, dispatch, &views, theme) {
         return header;
     }
     let tab = |(tab, name)| tab_button(props, translate(name), tab);
     // These buttons are in both the toolbar and the menu, and the style sheet shows whichever copy has room.
     let panels = html! {
         <div class="panels">
-            { tab(PARTS.header_tabs[0]) }
+            { tab(PARTS.header.header_tabs[0]) }
             { opens(Panel::Settings, t!("Settings")) }
-            { (PARTS.panel_buttons)(page, dispatch, panel.is(Panel::Check), panel.toggle(Panel::Check)) }
+            { (PARTS.header.panel_buttons)(page, dispatch, panel.is(Panel::Check), panel.toggle(Panel::Check)) }
         </div>
     };
     let skip = Callback::from(|_: MouseEvent| focus_stage());
     html! {
         <header class="top toolbar">
             <button type="button" class="skip" onclick={skip}>{ t!("Skip to the cluster") }</button>
-            { (PARTS.brand)(dispatch) }
-            { (PARTS.library)(page, dispatch) }
+            { (PARTS.header.brand)(dispatch) }
+            { (PARTS.header.library)(page, dispatch) }
             { build_tools(page, dispatch, svg) }
             <p class="summary"><span>{ scenario.shown_summary() }</span></p>
-            { (PARTS.badge)(page, dispatch) }
+            { (PARTS.header.badge)(page, dispatch) }
             { panels.clone() }
             { share(page, dispatch) }
             <Menu label={t!("More")} sign="⋯" class="popup">
-                { (PARTS.protocols)(page, dispatch) }
+                { (PARTS.header.protocols)(page, dispatch) }
                 if !page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
                 { panels }
-                { tab(PARTS.header_tabs[1]) }
+                { tab(PARTS.header.header_tabs[1]) }
                 { diagram }
                 { ballots }
-                { (PARTS.badge)(page, dispatch) }
+                { (PARTS.header.badge)(page, dispatch) }
                 { any_rule(dispatch) }
                 if page.shows_notes() && Page::HAS_QUIZ { { quiz_switch(page, dispatch) } }
                 { speed(page, dispatch) }
                 { presents(dispatch) }
                 { view_tools(page, dispatch) }
-                { (PARTS.more_tools)(page, dispatch) }
+                { (PARTS.header.more_tools)(page, dispatch) }
                 { author(page, dispatch, true) }
                 if page.embed.is_none() { { language_switch() } }
                 <Theme wanted={theme} />

@@ -18,7 +18,7 @@ use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
 use crate::app::state::{
-    Action, Build, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, HistoryAction,
+    Action, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, Editing, HistoryAction,
     LessonAction, Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use crate::app::toolbar::palette::NEW_VALUE_FIELD;
@@ -146,7 +146,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     if is_for_control(event, &key) || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
         return;
     }
-    if (PARTS.intercepts_key)(&page, dispatch, event) {
+    if (PARTS.input.intercepts_key)(&page, dispatch, event) {
         return;
     }
     if matches!(key.as_str(), "[" | "]") && page.is_manual() {

@@ -17,7 +17,7 @@ use crate::app::lessons::quiz::use_teaching_attributes;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
 use crate::app::state::library::{NOT_LOADED, after_download};
-use crate::app::state::{Build, Mode, Page};
+use crate::app::state::{Build, Mode, Page, Runs};
 use crate::base::i18n::{set_catalog, translate};
 use crate::scenario::has_library;
 use crate::view::address::{self, Wanted};

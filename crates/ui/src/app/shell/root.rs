@@ -27,7 +27,7 @@ use crate::app::playback::controls::controls;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::state::{Build, Dispatch, Page, Screen, enable_tools};
+use crate::app::state::{Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, enable_tools};
 use crate::app::timeline::Timeline;
 use crate::app::use_session;
 use crate::base::t;
@@ -35,7 +35,7 @@ use crate::base::t;
 /// Starts the page in the element `#playground`.
 pub fn run() {
     enable_tools();
-    start::<App>((PARTS.begin_start)());
+    start::<App>((PARTS.input.begin_start)());
 }
 
 #[component]
@@ -43,7 +43,7 @@ fn App(props: &AppProps) -> Html {
     let wanted = &props.wanted;
     let page = {
         let wanted = wanted.clone();
-        use_reducer_eq(move || (PARTS.open)(&wanted))
+        use_reducer_eq(move || (PARTS.input.open)(&wanted))
     };
     // All hooks come before the first `return`, because Yew identifies them by their order.
     let Extras { before, after } = use_session(&page, wanted);
@@ -84,7 +84,7 @@ fn App(props: &AppProps) -> Html {
     }
     let builds = snapshot.screen == Screen::Build;
     let table = (place == TablePlace::SideColumn && snapshot.shows_ballots())
-        .then(|| (PARTS.ballot_panel)(&snapshot, &painter, &dispatch));
+        .then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
 
     html! {
         <>
@@ -92,12 +92,12 @@ fn App(props: &AppProps) -> Html {
             { before }
             <main class={screen_classes(&snapshot)}>
                 <div class="theatre">
-                    { (PARTS.experiments)(&snapshot, &dispatch) }
-                    { (PARTS.banner)(&snapshot) }
+                    { (PARTS.stage.experiments)(&snapshot, &dispatch) }
+                    { (PARTS.stage.banner)(&snapshot) }
                     { notices(&snapshot, &dispatch) }
                     { note_aloud(&snapshot) }
                     { stage }
-                    { (PARTS.status)(&snapshot, &dispatch) }
+                    { (PARTS.stage.status)(&snapshot, &dispatch) }
                     { partition_bar(&snapshot, &dispatch) }
                     { legend(&snapshot, &dispatch, place) }
                 </div>
@@ -128,7 +128,10 @@ fn screen_classes(page: &Page) -> Classes {
     classes!(
         "middle",
         screen,
-        PARTS.screen_class.filter(|_| !page.profile().has_panel)
+        PARTS
+            .stage
+            .screen_class
+            .filter(|_| !page.profile().has_panel)
     )
 }
 
@@ -172,13 +175,13 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
         <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label={t!("Details")}>
-            { (PARTS.cards)(page, dispatch, &proves) }
+            { (PARTS.side.cards)(page, dispatch, &proves) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }
             { match open {
                 None | Some(Panel::Details) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),
-                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => (PARTS.checker)(page, dispatch, open == Some(Panel::Proof), close),
+                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => (PARTS.side.checker)(page, dispatch, open == Some(Panel::Proof), close),
             } }
             if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
             // An `Option` would change the number of children, and Yew would then replace the focused panel.

@@ -27,7 +27,7 @@ use crate::view::style::Style;
 use super::background::message;
 
 /// The maximum number of messages that are drawn and listed. Those that arrive next are preferred.
-pub const MAX_DRAWN_MESSAGES: usize = PARTS.max_drawn_messages;
+pub const MAX_DRAWN_MESSAGES: usize = PARTS.stage.max_drawn_messages;
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
 pub fn on_page(

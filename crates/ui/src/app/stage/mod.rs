@@ -26,7 +26,7 @@ use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
-    Action, Build, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
+    Action, ClusterAction, Dispatch, Editing, Mode, Page, StageItem, Tool, ViewAction, front_frame,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::app::sandbox::propose::ValueField;
-use crate::app::state::{Build, Dispatch, Page};
+use crate::app::state::{Dispatch, Editing, Page};
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::simulation::{Cluster, Process};

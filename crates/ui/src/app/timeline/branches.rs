@@ -132,7 +132,7 @@ pub fn any_rule(dispatch: &Dispatch) -> Html {
     labelled(
         dispatch,
         Action::Compare(CompareAction::AnyRule),
-        translate(PARTS.compare_label).into(),
+        translate(PARTS.header.compare_label).into(),
     )
 }
 

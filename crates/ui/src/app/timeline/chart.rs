@@ -41,7 +41,7 @@ pub fn chart(playback: &Playback, view: View) -> Html {
 pub fn answer_chart(page: &Page, dispatch: &Dispatch, event: &Event) {
     let detail = event.unchecked_ref::<CustomEvent>().detail();
     let Some(events) = number(&detail, "events").map(|it| it as usize) else {
-        let (name, answer) = (PARTS.chart)(page.session.borrow().run(), &detail);
+        let (name, answer) = (PARTS.sharing.chart)(page.session.borrow().run(), &detail);
         return drop(Reflect::set(&detail, &name.into(), &answer.into()));
     };
     if events > page.session.borrow().run().recorded().len() {

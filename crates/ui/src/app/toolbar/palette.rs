@@ -14,7 +14,7 @@ use crate::simulation::Roles;
 
 use crate::app::browser::focus::focus_soon;
 use crate::app::stage::Positions;
-use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 use crate::view::scene::Layout;

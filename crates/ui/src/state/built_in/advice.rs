@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
-use crate::state::{Action, Advice, Build, ClusterAction, Page, TimeAction};
+use crate::state::{Action, Advice, ClusterAction, Editing, Page, TimeAction};
 use crate::view::log_status::stranded;
 
 impl Advice {

@@ -9,7 +9,7 @@ use crate::history::Run;
 use crate::protocol::AnyMutation;
 use crate::scenario::built_in;
 
-use crate::state::{Build, Page, shown_branch};
+use crate::state::{Comparing, Editing, Page, shown_branch};
 
 impl Page {
     /// Compares the run with and without the rule that changes it most. If no rule changes the run, compares the

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use crate::history::Run;
-use crate::state::{Build, Page};
+use crate::state::{Page, Runs};
 use crate::view::address::Controls;
 
 impl Page {

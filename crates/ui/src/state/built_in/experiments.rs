@@ -17,8 +17,8 @@ use crate::view::server::{Role, Status};
 use paxos_sim::clients::{History, Linearizability};
 
 use super::experiment_forecast::{ExperimentForecast, Plan};
-use crate::state::cluster::crash;
-use crate::state::new_run::Change;
+use crate::state::editing::cluster::crash;
+use crate::state::editing::new_run::Change;
 use crate::state::{Experiment, Mode, NoticeAction, Page};
 
 /// The maximum number of steps that an experiment waits for the cluster to get ready.

@@ -10,7 +10,10 @@ use crate::history::{Run, RunId};
 use crate::protocol::{AnyMutation, ProtocolName};
 use crate::scenario::{About, Narration, Scenario};
 use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
-use crate::state::{Action, Advice, Build, Experiment, HistoryEntry, OpenAction, Page};
+use crate::state::{
+    Action, Advice, Build, Comparing, Editing, Experiment, HistoryEntry, Lessons, ManualDelivery,
+    OpenAction, Page, Runs,
+};
 use crate::view::address::Wanted;
 use crate::view::barriers::talk;
 use crate::view::profile::Profile;
@@ -35,19 +38,27 @@ pub struct Tools {
 impl Build for Page {
     type Editor = ();
     type Tools = Tools;
-
-    const MAX_IN_FLIGHT: Option<usize> = None;
-    const HAS_QUIZ: bool = true;
-    const HAS_COURSE: bool = true;
-    const CHANGES_PROCESSES_MID_RUN: bool = true;
-    const PROPOSES_OUTSIDE_SANDBOX: bool = false;
-    const FORECASTS_MANUAL_DELIVERY: bool = false;
-    const EVENTS_REPLACE_NOTES: bool = true;
     const HAS_NAMES_IN_WORDS: bool = false;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         self.reduce_now(action)
     }
+
+    fn title(&self) -> String {
+        crate::view::title::title(&self.session.borrow())
+    }
+
+    fn reduce_open(&mut self, action: OpenAction) {
+        self.open_requested(action);
+    }
+
+    fn reduce_editor(&mut self, action: Infallible) {
+        match action {}
+    }
+}
+
+impl Runs for Page {
+    const MAX_IN_FLIGHT: Option<usize> = None;
 
     fn first_run(wanted: &Wanted) -> Run {
         // `expect` would add the error's `Debug` output to the download.
@@ -78,14 +89,6 @@ impl Build for Page {
         shown
     }
 
-    fn title(&self) -> String {
-        crate::view::title::title(&self.session.borrow())
-    }
-
-    fn profile(&self) -> &'static Profile {
-        profile(self.scenario().setup.protocol)
-    }
-
     fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
         let mut invariants = run.cluster().invariants();
         invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
@@ -102,18 +105,6 @@ impl Build for Page {
         run.cluster().chosen().is_some()
     }
 
-    fn own_narration(&self) -> Option<Narration> {
-        self.narration()
-    }
-
-    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
-        differing(runs)
-    }
-
-    fn standing_as(&self, side: &Side) -> Standing {
-        side.standing(self.session.borrow().run().events().len())
-    }
-
     fn is_own(&self) -> bool {
         Self::is_own_run(self.session.borrow().run())
     }
@@ -122,13 +113,14 @@ impl Build for Page {
         let (session, (counterexample, checked)) = (self.session.borrow(), self.tools.checked?);
         (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
     }
+}
 
-    fn reduce_open(&mut self, action: OpenAction) {
-        self.open_requested(action);
-    }
+impl Editing for Page {
+    const CHANGES_PROCESSES_MID_RUN: bool = true;
+    const PROPOSES_OUTSIDE_SANDBOX: bool = false;
 
-    fn reduce_editor(&mut self, action: Infallible) {
-        match action {}
+    fn profile(&self) -> &'static Profile {
+        profile(self.scenario().setup.protocol)
     }
 
     fn is_single_decree(setup: &Setup) -> bool {
@@ -147,9 +139,35 @@ impl Build for Page {
         self.explain_obstacles(cluster, names, advice)
     }
 
+    fn run_experiment(&mut self, experiment: Experiment) {
+        self.start_experiment(experiment);
+    }
+
+    fn experiment_pace(&self, run: &Run) -> Option<f64> {
+        self.tools.experiment.as_ref()?.pace(run)
+    }
+}
+
+impl Lessons for Page {
+    const HAS_QUIZ: bool = true;
+    const HAS_COURSE: bool = true;
+    const EVENTS_REPLACE_NOTES: bool = true;
+
+    fn own_narration(&self) -> Option<Narration> {
+        self.narration()
+    }
+
     fn plays_with_notes(&self) -> bool {
         self.follows_notes() || self.source().is_some()
     }
+
+    fn restore_challenge(&mut self, entry: &HistoryEntry) {
+        self.resume_challenge(entry);
+    }
+}
+
+impl ManualDelivery for Page {
+    const FORECASTS_MANUAL_DELIVERY: bool = false;
 
     fn will_list_next_actions(&self) -> bool {
         self.is_manual()
@@ -160,17 +178,15 @@ impl Build for Page {
         // The scenario's end was set for other times than these.
         self.time.past_end = true;
     }
+}
 
-    fn run_experiment(&mut self, experiment: Experiment) {
-        self.start_experiment(experiment);
+impl Comparing for Page {
+    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
+        differing(runs)
     }
 
-    fn experiment_pace(&self, run: &Run) -> Option<f64> {
-        self.tools.experiment.as_ref()?.pace(run)
-    }
-
-    fn restore_challenge(&mut self, entry: &HistoryEntry) {
-        self.resume_challenge(entry);
+    fn standing_as(&self, side: &Side) -> Standing {
+        side.standing(self.session.borrow().run().events().len())
     }
 
     fn compare_any_rule(&mut self) {

@@ -21,11 +21,11 @@ use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
 use crate::state::edition::has_tools;
-use crate::state::history::OPEN;
 use crate::state::notices::MAX_NOTICES;
+use crate::state::runs::history::OPEN;
 use crate::state::{
-    Build, ChallengeAction, HistoryEntry, LessonAction, Mode, Offer, OpenAction, Page, ReadError,
-    Screen,
+    Build, ChallengeAction, Comparing, HistoryEntry, LessonAction, Mode, Offer, OpenAction, Page,
+    ReadError, Runs, Screen,
 };
 
 impl Page {

@@ -4,8 +4,8 @@ use crate::base::t;
 use crate::protocol::ProtocolName;
 use crate::scenario::text::SERVER;
 use crate::simulation::{Network, ProcessSpec, Setup};
-use crate::state::history::OPEN;
-use crate::state::{Build, OpenAction, Page};
+use crate::state::runs::history::OPEN;
+use crate::state::{Build, Editing, OpenAction, Page, Runs};
 use crate::view::registry::profile;
 
 impl Page {

@@ -18,7 +18,7 @@ use super::model::Editor;
 use crate::history::{Position, Run, Session};
 use crate::scenario::Scenario;
 use crate::simulation::{Fact, Millis};
-use crate::state::{Build, LessonAction, Mode, Page, Screen, StageItem};
+use crate::state::{LessonAction, Mode, Page, Runs, Screen, StageItem};
 use crate::view::address::Wanted;
 
 /// The lines that the editor highlights.

@@ -19,8 +19,11 @@ use crate::protocol::AnyMutation;
 use crate::scenario::{About, Narration, Origin, Scenario};
 use crate::simulation::Millis;
 use crate::simulation::{Cluster, Names, Roles};
-use crate::state::manual_delivery::script_names_messages;
-use crate::state::{Action, Advice, Build, DeliveryAction, Dialog, HistoryAction, shown_branch};
+use crate::state::editing::manual_delivery::script_names_messages;
+use crate::state::{
+    Action, Advice, Build, Comparing, DeliveryAction, Dialog, Editing, HistoryAction, Lessons,
+    ManualDelivery, Runs, shown_branch,
+};
 use crate::state::{Experiment, NoticeAction, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
@@ -53,17 +56,6 @@ impl Page {
 impl Build for Page {
     type Editor = Editor;
     type Tools = ();
-
-    /// Each step copies the messages, in case it has to be retried once the worker has computed its result.
-    const MAX_IN_FLIGHT: Option<usize> = Some(1_000);
-    const HAS_QUIZ: bool = false;
-    const HAS_COURSE: bool = false;
-    /// A program knows its processes from the start.
-    const CHANGES_PROCESSES_MID_RUN: bool = false;
-    const PROPOSES_OUTSIDE_SANDBOX: bool = true;
-    const FORECASTS_MANUAL_DELIVERY: bool = true;
-    /// Beside the code, a panel would halve the stage.
-    const EVENTS_REPLACE_NOTES: bool = false;
     const HAS_NAMES_IN_WORDS: bool = true;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
@@ -99,6 +91,35 @@ impl Build for Page {
             || editor.opened > 1
             || self.unavailable.is_some()
     }
+
+    fn title(&self) -> String {
+        format!("{} – Paxos Playground", self.editor.document.title)
+    }
+
+    fn dialog_words(dialog: Dialog) -> Option<(&'static str, &'static str)> {
+        match dialog {
+            Dialog::Scenarios => Some(("Programs", "Examples, the course and your programs")),
+            Dialog::Help => Some(("Help", "How programs work")),
+            _ => None,
+        }
+    }
+
+    fn is_stalled(&self) -> bool {
+        let runner = &self.editor.runner;
+        runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
+    }
+
+    fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
+        let remote = &self.editor.runner.remote;
+        let was_missing = remote.is_missing();
+        let result = look();
+        (result, !was_missing && remote.take_missing().is_none())
+    }
+}
+
+impl Runs for Page {
+    /// Each step copies the messages, in case it has to be retried once the worker has computed its result.
+    const MAX_IN_FLIGHT: Option<usize> = Some(1_000);
 
     /// Returns a placeholder, because no program is loaded yet.
     fn first_run(_: &Wanted) -> Run {
@@ -136,32 +157,6 @@ impl Build for Page {
         self.editor.has_run
     }
 
-    fn title(&self) -> String {
-        format!("{} – Paxos Playground", self.editor.document.title)
-    }
-
-    fn dialog_words(dialog: Dialog) -> Option<(&'static str, &'static str)> {
-        match dialog {
-            Dialog::Scenarios => Some(("Programs", "Examples, the course and your programs")),
-            Dialog::Help => Some(("Help", "How programs work")),
-            _ => None,
-        }
-    }
-
-    fn profile(&self) -> &'static Profile {
-        match self.program() {
-            program if program.takes_requests() => &CLIENTS,
-            program if program.uses_servers() => &SERVERS,
-            _ => &ROLES,
-        }
-    }
-
-    /// Returns whether values can be proposed. They cannot if the program defines neither `propose` nor `request`, and
-    /// only runs on timers.
-    fn takes_proposals(&self) -> bool {
-        self.program().has_entry()
-    }
-
     fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
         Some((
             run.cluster().observer().violations.first()?.property.name(),
@@ -180,11 +175,33 @@ impl Build for Page {
         unmarked_outcome(run.cluster()).is_some()
     }
 
-    fn own_narration(&self) -> Option<Narration> {
-        let mut narration = self.narration()?;
-        let has_notes = !narration.notes.is_empty();
-        narration.notes.retain(|note| note.origin == Origin::Author);
-        Some(narration).filter(|it| !has_notes || *it != Narration::default())
+    /// A counterexample is recognized by its id.
+    fn mark_changed(scenario: &mut Scenario) {
+        scenario.id.clear();
+    }
+
+    fn startup_output(run: &Run) -> Vec<String> {
+        startup_output(run)
+    }
+}
+
+impl Editing for Page {
+    /// A program knows its processes from the start.
+    const CHANGES_PROCESSES_MID_RUN: bool = false;
+    const PROPOSES_OUTSIDE_SANDBOX: bool = true;
+
+    fn profile(&self) -> &'static Profile {
+        match self.program() {
+            program if program.takes_requests() => &CLIENTS,
+            program if program.uses_servers() => &SERVERS,
+            _ => &ROLES,
+        }
+    }
+
+    /// Returns whether values can be proposed. They cannot if the program defines neither `propose` nor `request`, and
+    /// only runs on timers.
+    fn takes_proposals(&self) -> bool {
+        self.program().has_entry()
     }
 
     fn run_experiment(&mut self, _: Experiment) {
@@ -193,6 +210,70 @@ impl Build for Page {
         ));
     }
 
+    fn may_talk(_: Roles, _: Roles) -> bool {
+        true
+    }
+
+    /// The simulator cannot see why a program is stuck, so the advice is generic.
+    fn advise(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
+        if self.is_at_rest() && !self.prepared().is_empty() {
+            advice.why = "Press Play to propose.".into();
+        } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
+            advice.why = match missing_role(&self.scenario().setup.processes) {
+                Some(role) => format!("Add {role}."),
+                None => self.profile().input.prompt.into(),
+            };
+        }
+        self.offer_restarts(cluster, names, &mut advice);
+        advice
+    }
+
+    /// An example may open in manual delivery without the user having chosen that.
+    fn prepare_for_chaos(&mut self) {
+        self.reduce_delivery(DeliveryAction::Timed);
+    }
+}
+
+impl Lessons for Page {
+    const HAS_QUIZ: bool = false;
+    const HAS_COURSE: bool = false;
+    /// Beside the code, a panel would halve the stage.
+    const EVENTS_REPLACE_NOTES: bool = false;
+
+    fn own_narration(&self) -> Option<Narration> {
+        let mut narration = self.narration()?;
+        let has_notes = !narration.notes.is_empty();
+        narration.notes.retain(|note| note.origin == Origin::Author);
+        Some(narration).filter(|it| !has_notes || *it != Narration::default())
+    }
+
+    fn plays_with_notes(&self) -> bool {
+        self.follows_notes() || self.shows_notes()
+    }
+}
+
+impl ManualDelivery for Page {
+    const FORECASTS_MANUAL_DELIVERY: bool = true;
+
+    fn continues_after_script(run: &Run) -> bool {
+        Self::violation(run).is_none()
+    }
+
+    /// The code takes up room, so a counterexample that still fails has no list.
+    fn will_list_next_actions(&self) -> bool {
+        self.is_manual() && (!self.shows_counterexample() || self.is_fixed())
+    }
+
+    fn lists_next_actions(&self) -> bool {
+        self.will_list_next_actions() && !self.is_scripted()
+    }
+
+    fn end_manual_delivery(&mut self) {
+        self.restart_timed();
+    }
+}
+
+impl Comparing for Page {
     /// Compares the code with its last version that passed, because a program has no rules to switch off.
     fn compare_rule(&mut self, _: AnyMutation) {
         self.compare_any_rule();
@@ -214,18 +295,6 @@ impl Build for Page {
             chosen: tone != Tone::Plain,
             says: says + ".",
         }
-    }
-
-    fn is_stalled(&self) -> bool {
-        let runner = &self.editor.runner;
-        runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
-    }
-
-    fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
-        let remote = &self.editor.runner.remote;
-        let was_missing = remote.is_missing();
-        let result = look();
-        (result, !was_missing && remote.take_missing().is_none())
     }
 
     fn compares_programs(&self) -> bool {
@@ -252,59 +321,6 @@ impl Build for Page {
             Some(stage) => self.load_counterexample(stage, true),
             None => self.compare_shown_run(),
         }
-    }
-
-    /// A counterexample is recognized by its id.
-    fn mark_changed(scenario: &mut Scenario) {
-        scenario.id.clear();
-    }
-
-    fn may_talk(_: Roles, _: Roles) -> bool {
-        true
-    }
-
-    /// The simulator cannot see why a program is stuck, so the advice is generic.
-    fn advise(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
-        if self.is_at_rest() && !self.prepared().is_empty() {
-            advice.why = "Press Play to propose.".into();
-        } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
-            advice.why = match missing_role(&self.scenario().setup.processes) {
-                Some(role) => format!("Add {role}."),
-                None => self.profile().input.prompt.into(),
-            };
-        }
-        self.offer_restarts(cluster, names, &mut advice);
-        advice
-    }
-
-    fn plays_with_notes(&self) -> bool {
-        self.follows_notes() || self.shows_notes()
-    }
-
-    fn startup_output(run: &Run) -> Vec<String> {
-        startup_output(run)
-    }
-
-    fn continues_after_script(run: &Run) -> bool {
-        Self::violation(run).is_none()
-    }
-
-    /// The code takes up room, so a counterexample that still fails has no list.
-    fn will_list_next_actions(&self) -> bool {
-        self.is_manual() && (!self.shows_counterexample() || self.is_fixed())
-    }
-
-    fn lists_next_actions(&self) -> bool {
-        self.will_list_next_actions() && !self.is_scripted()
-    }
-
-    fn end_manual_delivery(&mut self) {
-        self.restart_timed();
-    }
-
-    /// An example may open in manual delivery without the user having chosen that.
-    fn prepare_for_chaos(&mut self) {
-        self.reduce_delivery(DeliveryAction::Timed);
     }
 
     fn compares_versions(comparison: &Comparison) -> bool {

@@ -21,8 +21,8 @@ use super::origins::{origin_of, violated_property};
 use crate::history::{Position, Run, Unplayed};
 use crate::scenario::{EventNote, Narration, Note, Origin, Scenario, When, limits};
 use crate::simulation::{Command, Millis, ProcessSpec};
-use crate::state::capacity::exceeded_message_limit;
-use crate::state::forecast::violation;
+use crate::state::playback::forecast::violation;
+use crate::state::runs::capacity::exceeded_message_limit;
 use crate::view::acts::next_act;
 
 /// The budget for replaying a stored run, in events.

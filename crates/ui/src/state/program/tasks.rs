@@ -20,9 +20,9 @@ use super::queues::Task;
 use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run};
 use crate::scenario::limits;
-use crate::state::history::OPEN;
+use crate::state::runs::history::OPEN;
 use crate::state::{
-    Action, Build, LessonAction, Mode, NoticeAction, Offer, Page, StageItem, TimeAction,
+    Action, Build, LessonAction, Lessons, Mode, NoticeAction, Offer, Page, StageItem, TimeAction,
 };
 
 impl Page {

@@ -3,8 +3,8 @@
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Millis, Network};
 use crate::state::Page;
-use crate::state::forecast::is_fault;
-use crate::state::new_run::Change;
+use crate::state::editing::new_run::Change;
+use crate::state::playback::forecast::is_fault;
 
 /// When the run switches to timed delivery, the user's proposals are repeated at this interval, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 350;

@@ -21,7 +21,7 @@ use crate::app::built_in::sharing::{file_of_run, to_json};
 use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::save;
 use crate::app::state::{
-    Action, Build, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, matches_query,
+    Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, Runs, matches_query,
 };
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;

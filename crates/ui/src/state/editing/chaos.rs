@@ -1,0 +1,105 @@
+//! Chaos mode: whenever playback runs past the recorded end of a run, the page injects random faults as if the user had
+//! given those commands.
+
+use crate::base::t;
+use crate::history::Run;
+use crate::simulation::Millis;
+
+use crate::state::edition::has_tools;
+use crate::state::{Editing, Mode, NoticeAction, Page, Runs};
+
+/// Describes the first invariant that is violated, if any.
+pub(in crate::state) fn violation(run: &Run) -> Option<String> {
+    let (_, at) = Page::violation(run)?;
+    Some(match at.map(|at| run.cluster().moment(at)) {
+        Some(moment) => t!("an invariant was violated at {moment}"),
+        None => t!("an invariant was violated").into(),
+    })
+}
+
+/// Runs until the time `at`, and injects a random fault if one is possible.
+pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
+    run.run_until(at);
+    if let Some(fault) = run.cluster().fault(run.scenario().setup.seed) {
+        run.apply(fault);
+    }
+}
+
+impl Page {
+    /// Returns whether the toolbar has the chaos switch. If the toolbar offers three or more kinds of process, the
+    /// switch is in the menu instead, except in an embedded page, which has no menu.
+    pub fn has_chaos_switch_in_view(&self) -> bool {
+        self.profile().palette.len() < 3 || self.embed.is_some()
+    }
+
+    /// Returns whether chaos is on in this run.
+    #[inline(always)]
+    pub fn has_chaos(&self, run: &Run) -> bool {
+        has_tools() && self.sandbox.chaos == Some(run.id())
+    }
+
+    /// Returns when the next fault is due, if that is before the next event. Returns `None` while the recorded past is
+    /// replayed, which already has its faults.
+    pub(in crate::state) fn next_fault(&self, run: &Run) -> Option<Millis> {
+        let is_live = self.has_chaos(run)
+            && self.time.mode == Mode::Playing
+            && run.cursor().steps == run.end().steps
+            // A worker may still be computing the next step of a user's program. No time passes until it answers, so no
+            // fault is due.
+            && !run.is_waiting();
+        let at = is_live.then(|| run.cluster().next_fault_at())?;
+        run.next_due().is_none_or(|due| at < due).then_some(at)
+    }
+
+    /// Returns when the next event or fault is due.
+    pub(in crate::state) fn next_due(&self, run: &Run) -> Option<Millis> {
+        self.next_fault(run).or(run.next_due())
+    }
+
+    /// Turns chaos on or off. If it cannot be turned on, shows a notice that says why.
+    pub(in crate::state) fn set_chaos(&mut self, on: bool) {
+        if on {
+            self.prepare_for_chaos();
+        }
+        let (id, is_violated, is_empty) = {
+            let session = self.session.borrow();
+            let cluster = session.run().cluster();
+            (
+                session.run().id(),
+                violation(session.run()).is_some(),
+                cluster.quorums().acceptors().is_empty(),
+            )
+        };
+        let why = match () {
+            () if !on => return self.sandbox.chaos = None,
+            () if self.is_manual() => t!("in manual delivery you inject every fault yourself"),
+            () if is_empty => {
+                t!("there is nothing to break yet; add an acceptor or a server first")
+            }
+            () if is_violated => t!("an invariant is already violated; rewind or restart first"),
+            () => {
+                self.sandbox.chaos = Some(id);
+                self.time.mode = Mode::Playing;
+                // Propose the typed values, as Play does.
+                return self.propose_all(self.prepared());
+            }
+        };
+        self.reduce_notice(NoticeAction::Explain(why));
+    }
+
+    /// Turns chaos off if the run now violates an invariant.
+    pub(in crate::state) fn stop_chaos_at_violation(&mut self) {
+        let found = {
+            let session = self.session.borrow();
+            self.has_chaos(session.run())
+                .then(|| violation(session.run()))
+        };
+        if let Some(reason) = found.flatten() {
+            self.sandbox.chaos = None;
+            self.notify(
+                t!("Chaos stopped: {reason}. Rewind to see how it happened."),
+                false,
+            );
+        }
+    }
+}

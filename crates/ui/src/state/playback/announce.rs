@@ -1,0 +1,146 @@
+//! Describes what has just happened for screen readers, through an ARIA live region.
+//!
+//! A *note* is a text attached to a moment of a run. Screen readers read a shown note anyway, so it is not repeated
+//! here.
+
+use crate::Active;
+use crate::base::i18n::{add_sentence, full_stop};
+use crate::base::tp;
+use crate::history::Position;
+use crate::protocol::{Milestone, Protocol as _};
+use crate::scenario::wording::as_sentences;
+use crate::simulation::{Event, Fact, Names, Phrase};
+
+use crate::state::{Mode, Page};
+use crate::view::events::{has_row, sentence};
+
+/// The maximum number of sentences in one announcement.
+const MAX_SENTENCES: usize = 3;
+
+/// Identifies the shown run, branch and position, to detect what an action has changed.
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::state) struct Moment {
+    run: usize,
+    branch: u32,
+    cursor: Position,
+    events: usize,
+}
+
+impl Page {
+    /// Returns a sentence about the single step that the user has just taken. Manual delivery has its own.
+    pub fn step_sentence(&self) -> Option<Phrase> {
+        if !self.feedback.describes_step || self.time.mode.is_playing() || self.is_manual() {
+            return None;
+        }
+        let session = self.session.borrow();
+        let run = session.run();
+        let rank = |event: &&Event| match event.fact {
+            Fact::Chosen { before: None, .. } => 0,
+            Fact::Step { .. } if has_row(&event.fact) => 1,
+            _ if has_row(&event.fact) => 2,
+            Fact::Step { .. } => 3,
+            _ => 4,
+        };
+        let main = run.events().iter().skip(run.last_step()).min_by_key(rank)?;
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        Some(tp!("{sentence}.", sentence = sentence(&names, run, main)))
+    }
+
+    pub(in crate::state) fn moment(&self) -> Moment {
+        let session = self.session.borrow();
+        let run = session.run();
+        Moment {
+            run: session.number(),
+            branch: run.branch().id().0,
+            cursor: run.cursor(),
+            events: run.events().len(),
+        }
+    }
+
+    /// Announces the events since `before`, or the new position after a seek. During playback, announces only important
+    /// events. `by_clock` says that the action came from the clock, not from the user.
+    pub(in crate::state) fn announce(&mut self, before: Moment, by_clock: bool) {
+        let now = self.moment();
+        if now == before || now.run != before.run {
+            return;
+        }
+        // Announce nothing while rewinding, which produces no events. The note that it leads to is read out anyway.
+        if by_clock && self.time.latest_mode.get() == Mode::Rewinding {
+            return;
+        }
+        // If the user has pressed Next and playback has reached the next note, announce the events since the previous
+        // note. When the lesson advances by itself, the notes are enough.
+        let arrived = by_clock && self.time.mode.is_still() && self.notes.shown.is_some();
+        let events_at_previous_note = self
+            .notes
+            .left_at
+            .take_if(|_| arrived)
+            .filter(|_| !self.notes.auto_advances);
+        let before = match events_at_previous_note {
+            Some(events) => Moment { events, ..before },
+            None => before,
+        };
+        // If time has only advanced to a note, there is nothing to add: the note is read out.
+        if by_clock && (now.branch, now.events) == (before.branch, before.events) {
+            return;
+        }
+        let text = {
+            let session = self.session.borrow();
+            let run = session.run();
+            let names = Names::new(&run.scenario().setup, run.cluster());
+            // Use the mode before this action, because playback pauses by itself at the end of a run.
+            let plays = matches!(self.time.latest_mode.get(), Mode::Playing | Mode::Reading);
+            let announces_all = !(by_clock && plays) || events_at_previous_note.is_some();
+            let has_advanced = now.branch == before.branch && now.events > before.events;
+            let has_advanced = has_advanced || now.cursor.steps > before.cursor.steps;
+            // After a seek backward nothing new has happened, so announce the last event before the new position.
+            let from = match has_advanced {
+                true => before.events.min(now.events),
+                false => 0,
+            };
+            let events = run.events();
+            let is_live = run.scenario().setup.workload.is_some();
+            let is_announced = |event: &Event| {
+                has_row(&event.fact) && (announces_all || matters(&event.fact, is_live))
+            };
+            let latest = events
+                .range(from..events.len())
+                .iter()
+                .rev()
+                .filter(|event| is_announced(event));
+            let announced: Vec<&Event> = latest
+                .take(if has_advanced { MAX_SENTENCES } else { 1 })
+                .collect();
+            let mut text = match has_advanced {
+                true => String::new(),
+                false => full_stop(&run.cluster().moment(now.cursor.time)),
+            };
+            let mut rows = announced
+                .iter()
+                .rev()
+                .map(|event| sentence(&names, run, event));
+            add_sentence(&mut text, &as_sentences(&mut rows));
+            text
+        };
+        if !text.trim().is_empty() {
+            self.feedback.live_region = text.into();
+        }
+    }
+}
+
+/// Returns whether an event of this kind is announced even during playback. `is_live` says that clients keep sending
+/// commands, which makes choosing and learning routine.
+fn matters(fact: &Fact, is_live: bool) -> bool {
+    match fact {
+        Fact::Step { step, .. } => {
+            !is_live && Active::summary(step).milestone == Some(Milestone::Learned)
+        }
+        Fact::Chosen { .. } => !is_live,
+        Fact::Violated { .. }
+        | Fact::Crashed { .. }
+        | Fact::Restarted { .. }
+        | Fact::Reconfigured { .. }
+        | Fact::Joined { .. } => true,
+        _ => false,
+    }
+}

@@ -1,0 +1,204 @@
+//! Forecasts a whole run, including its future, for the scrubber and for reserving layout space.
+//!
+//! The *scrubber* is the slider that seeks in time. A run's `beats` are its notes with their moments, and its `Story`
+//! holds them.
+
+use std::cell::Cell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::Active;
+use crate::history::{BranchId, Position, Run, RunId};
+use crate::scenario::Story;
+use crate::simulation::{Command, Fact, LossReason, Millis, Names};
+use crate::view::description::{Described as _, Moment, legend_of};
+use crate::view::frame::Frame;
+use crate::view::profile::Symbol;
+use crate::view::table::Tone;
+
+/// The forecast simulates at most this many steps ahead.
+const MAX_STEPS_AHEAD: usize = 5_000;
+/// A run with more events than this is not scanned for marks. Only its notes and the user's own faults get one.
+const MAX_SCANNED_EVENTS: usize = 20_000;
+/// The maximum number of marks of one kind. A reader could not tell more apart, so only the last ones are shown.
+const MAX_MARKS: usize = 40;
+
+/// The scrubber of a run that never terminates ends this many milliseconds after its last mark or command, or four
+/// retry timeouts after it if that is longer.
+const STALL: u64 = 2_000;
+
+/// What a mark on the scrubber stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// A note of a lesson or narration.
+    Note,
+    /// A crash, a partition, a slow clock or a dropped message.
+    Fault,
+    /// A value is chosen.
+    Choice,
+}
+
+/// Where a run ends if the user does nothing more, and its key moments.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Forecast {
+    /// The time of the end. For a run that never ends, this is how far the scrubber shows it.
+    pub end: Millis,
+    /// The key moments, which the scrubber marks.
+    pub marks: Vec<(Mark, Millis)>,
+    /// The symbols that the run uses, with their meanings.
+    pub legend: Vec<(Symbol, &'static str)>,
+    /// Whether the run terminates, so that no event is pending at the end.
+    pub terminates: bool,
+    /// The longest automatic description of an event, for which the caption reserves room.
+    pub longest_caption: Option<String>,
+    /// The status line at the end, if that reports a violation.
+    pub violation: Option<String>,
+}
+
+/// The cache key of a `Forecast`: the run, the branch, and the last command with its index. In manual delivery
+/// (`is_in_hand`), where the future is up to the user, the key also has the number of recorded steps.
+type Key = (
+    RunId,
+    BranchId,
+    Option<(usize, Position, Command)>,
+    Option<u64>,
+);
+
+/// Caches a `Forecast` until its `Key` or the run's notes change.
+#[derive(Default)]
+pub(in crate::state) struct ForecastCache(Cell<Option<Cached>>);
+
+type Cached = (Key, Arc<Story>, Rc<Forecast>);
+
+impl ForecastCache {
+    /// Empties the cache, and returns what it held.
+    pub(in crate::state) fn take(&self) -> Option<Cached> {
+        self.0.take()
+    }
+
+    /// Returns the run's forecast, from the cache if that is still valid. A run in manual delivery is simulated
+    /// ahead only if `includes_manual`.
+    pub(in crate::state) fn of(&self, run: &Run, includes_manual: bool) -> Rc<Forecast> {
+        let last = run.commands().enumerate().last();
+        let last = last.map(|(index, (at, command))| (index, at, command.clone()));
+        let steps = run.cluster().is_in_hand().then(|| run.end().steps);
+        let key = (run.id(), run.branch().id(), last, steps);
+        let cached = self.take();
+        let cached =
+            cached.filter(|(known, run_notes, _)| *known == key && run_notes == run.story());
+        let forecast = cached.map_or_else(
+            || Rc::new(Forecast::of(run, includes_manual)),
+            |(.., forecast)| forecast,
+        );
+        self.0
+            .set(Some((key, run.story().clone(), forecast.clone())));
+        forecast
+    }
+}
+
+impl Forecast {
+    /// Computes the forecast by simulating a copy of the shown branch to its end.
+    fn of(run: &Run, includes_manual: bool) -> Self {
+        let mut ahead = run.clone();
+        let scenario = run.scenario();
+        // With clients that keep sending commands and no script, the run has no end to simulate to.
+        let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
+        if !is_endless && (includes_manual || !run.cluster().is_in_hand()) {
+            ahead.seek_to(run.end());
+            for _ in 0..MAX_STEPS_AHEAD {
+                if ahead.next_due().is_none_or(|due| due > scenario.until) {
+                    break;
+                }
+                ahead.step();
+            }
+        }
+        let timed_notes = run.beats().iter().enumerate();
+        let timed_notes = timed_notes.filter(|(index, _)| run.leads_to_stop(*index));
+        let mut marks: Vec<_> = timed_notes
+            .map(|(_, timed_note)| (Mark::Note, timed_note.time))
+            .collect();
+        if is_endless || ahead.recorded().len() > MAX_SCANNED_EVENTS {
+            let faults = run.commands().filter(|(_, command)| is_fault(command));
+            marks.extend(faults.map(|(at, _)| (Mark::Fault, at.time)));
+        } else {
+            let events = ahead.recorded();
+            marks.extend(
+                events
+                    .iter()
+                    .filter_map(|its| Some((mark(&its.fact)?, its.at))),
+            );
+        }
+        // Keep only the last `MAX_MARKS` marks of each kind.
+        for kind in [Mark::Note, Mark::Fault, Mark::Choice] {
+            let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
+            marks.retain(|(its, _)| {
+                excess -= usize::from(*its == kind);
+                *its != kind || excess < MAX_MARKS
+            });
+        }
+        let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
+        let mut end = ahead.end().time.max(last_mark);
+        let terminates = ahead.cluster().next_due().is_none();
+        if !terminates {
+            let commands = run.commands().map(|(at, _)| at.time);
+            let last = commands
+                .chain(scenario.script.iter().map(|(at, _)| *at))
+                .fold(last_mark, Millis::max);
+            end = end.min(last.after(Millis(
+                STALL.max(scenario.setup.retry.timeout.0.saturating_mul(4)),
+            )));
+        }
+        Self {
+            end,
+            marks,
+            legend: if is_endless {
+                Active::legend(&scenario.setup)
+            } else {
+                legend_of(&ahead)
+            },
+            terminates,
+            longest_caption: run
+                .beats()
+                .first()
+                .and_then(|_| ahead.longest_caption(&Names::new(&scenario.setup, ahead.cluster()))),
+            violation: violation(&ahead),
+        }
+    }
+}
+
+/// Returns the status line of a run, if it reports a violation.
+pub fn violation(run: &Run) -> Option<String> {
+    let (text, tone) = Active::status(&Moment::new(
+        &run.scenario().setup,
+        run.cluster(),
+        Frame::UNMEASURED,
+    ))?;
+    (tone == Tone::Violation).then_some(text)
+}
+
+/// Returns whether a command is a crash, a partition, a slow clock or a dropped message.
+pub(in crate::state) fn is_fault(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Crash { .. }
+            | Command::Cut { .. }
+            | Command::Partition { .. }
+            | Command::Clock { .. }
+            | Command::Drop { .. }
+    )
+}
+
+fn mark(fact: &Fact) -> Option<Mark> {
+    match fact {
+        Fact::Chosen { .. } => Some(Mark::Choice),
+        Fact::Crashed { .. }
+        | Fact::Cut { .. }
+        | Fact::Partitioned { .. }
+        | Fact::ClockChanged { .. }
+        | Fact::Lost {
+            why: LossReason::ByHand,
+            ..
+        } => Some(Mark::Fault),
+        _ => None,
+    }
+}

@@ -1,0 +1,7 @@
+//! Time: playing a run, and what the page shows of it.
+
+pub(super) mod announce;
+pub(super) mod clock;
+pub(super) mod forecast;
+pub mod log_room;
+pub(super) mod time;
