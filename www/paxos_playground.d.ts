@@ -24,7 +24,8 @@ export type Rule =
   | "promise-as-vote-ballot"
   | "most-votes"
   | "one-vote-learns"
-  | "first-vote-only";
+  | "first-vote-only"
+  | "prepare-lowers-promise";
 
 /** A rule of Multi-Paxos that can be broken. */
 export type LogRule =

@@ -115,6 +115,7 @@ const rule = word<Rule>({
   "most-votes": true,
   "one-vote-learns": true,
   "first-vote-only": true,
+  "prepare-lowers-promise": true,
 });
 const logRule = word<LogRule>({
   "no-phase-1": true,

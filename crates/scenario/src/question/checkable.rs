@@ -202,6 +202,7 @@ impl Query {
     /// Resolves a query about single-decree Paxos to a question without rules, and its rules.
     #[doc(hidden)]
     pub fn for_paxos(&self) -> Result<(Question, Mutations), ModelError> {
+        self.without_extension()?;
         let rules = Mutations::of_rules(rules(self, ProtocolName::Paxos, Rule::named)?);
         let without_rules = Query {
             broken: Vec::new(),

@@ -114,7 +114,7 @@ fn schema_commands_have_the_same_fields_as_the_code() {
 #[test]
 #[expect(clippy::too_many_lines, reason = "one row per limit")]
 fn schema_limits_and_defaults_match_the_code() {
-    let limits: [(&str, u64); 32] = [
+    let limits: [(&str, u64); 31] = [
         ("/properties/id/maxLength", limits::ID as u64),
         ("/properties/title/maxLength", limits::TITLE as u64),
         ("/properties/summary/maxLength", limits::TEXT as u64),

@@ -3,52 +3,13 @@
 //! [`Mutation`] is frozen by its release, and stands for the first rows of the table. Code that lists or stores rules
 //! uses [`Rule`], so that it covers the later ones too.
 
+mod row;
 mod table;
 
 use crate::base::i18n::translate;
 
 use super::{Invariant, Mutation};
 pub use table::Rule;
-
-struct Row {
-    /// Its position in the table, which is its bit in a link. Links have room for 32.
-    number: u8,
-    /// Its name in files and options.
-    name: &'static str,
-    /// A description in a few words.
-    label: &'static str,
-    /// An explanation in a sentence or two.
-    meaning: &'static str,
-    /// The line of the pseudocode that it changes, such as `A5`.
-    line: &'static str,
-    /// Where the literature states the rule, and where real code has broken it.
-    source: &'static str,
-    /// The titles of two runs side by side: as Paxos has it, and with this change.
-    titles: [&'static str; 2],
-    /// Each invariant that it can violate, with the fewest ballots that this takes with majorities and two values.
-    ballots: &'static [(Invariant, u32)],
-    /// Whether it is as safe as the rule that it replaces.
-    is_variant: bool,
-    /// Whether an acceptor can undo and repeat a step forever. Liveness cannot be checked then.
-    is_cyclic: bool,
-    /// Whether a promise can report a vote from its own ballot or a higher one. The model checker needs room for that.
-    reports_higher_votes: bool,
-}
-
-/// The defaults of a row.
-const ROW: Row = Row {
-    number: 0,
-    name: "",
-    label: "",
-    meaning: "",
-    line: "",
-    source: "",
-    titles: [""; 2],
-    ballots: &[],
-    is_variant: false,
-    is_cyclic: false,
-    reports_higher_votes: false,
-};
 
 const _: () = {
     assert!(Rule::ALL.len() <= 32, "a link has room for 32 rules");

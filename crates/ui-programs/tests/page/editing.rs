@@ -4,7 +4,7 @@
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
 use paxos_ui::state::{
-    Action, Build, ClusterAction, DeliveryAction, HistoryAction, NarrateAction, Runs, StageItem,
+    Action, Build, ClusterAction, DeliveryAction, HistoryAction, NarrateAction, StageItem,
     TimeAction, ViewAction,
 };
 

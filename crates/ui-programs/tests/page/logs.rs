@@ -7,7 +7,7 @@ use paxos_sim::clients::Linearizability;
 use paxos_sim::simulation::Millis;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document, PairAction, aligned};
-use paxos_ui::state::{Action, Build, ClusterAction, CompareAction, Mode, Runs, TimeAction};
+use paxos_ui::state::{Action, Build, ClusterAction, CompareAction, Mode, TimeAction};
 use paxos_view::view::description::Described as _;
 use paxos_view::view::table::{Mark, Tone};
 

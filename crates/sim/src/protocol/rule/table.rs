@@ -6,7 +6,7 @@
 use crate::base::{mark, named_enum};
 use crate::protocol::Invariant::*;
 
-use super::{ROW, Row};
+use super::row::{ROW, Row};
 
 named_enum! {
     /// A broken rule or safe variant. Unlike the released [`Mutation`](crate::protocol::Mutation), this enum may grow.
@@ -277,6 +277,19 @@ named_enum! {
             source: "Voting, VoteFor(a, b, v): a has not voted in ballot b; Phase2b(a)",
             titles: [mark!("acceptors assume one value per ballot"), mark!("they enforce one value per ballot")],
             is_variant: true,
+            ..ROW
+        },
+        PrepareLowersPromise = Row {
+            number: 23,
+            name: "prepare-lowers-promise",
+            label: mark!("Acceptors promise lower ballots too"),
+            meaning: mark!("An acceptor stores the ballot of a late Prepare as its promise, even if that is lower, so it can vote in a ballot it promised to reject."),
+            line: "A2",
+            source: "PMS §2.2, phase 1(b); Phase1b(a): m.bal > maxBal[a]. Found in IRIO-Paxos (acceptor.py)",
+            titles: [mark!("a promise only rises"), mark!("a late Prepare lowers it")],
+            ballots: &[(Agreement, 2), (PromiseNeverFalls, 2), (PromiseAtLeastVote, 2), (ReportedVotesWereCast, 3), (AcceptIsSafe, 2)],
+            is_cyclic: true,
+            reports_higher_votes: true,
             ..ROW
         },
     }

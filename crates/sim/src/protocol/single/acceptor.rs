@@ -6,6 +6,7 @@
 
 use super::{Amnesia, Message, Mutation, Mutations};
 use crate::base::{Ballot, Durable, Value, Vote};
+use crate::protocol::rule::Rule;
 
 /// The state of an acceptor. Both fields are durable: they reach the disk before the message that reports them is sent
 /// (*Paxos Made Simple*, §2.5), so a crash and restart changes nothing.
@@ -154,6 +155,7 @@ impl Acceptor {
     pub fn on_prepare(&mut self, ballot: Ballot, mutations: Mutations) -> AcceptorStep {
         if let Some(promised) = self.promised
             && ballot <= promised
+            && (ballot == promised || !mutations.has_rule(Rule::PrepareLowersPromise))
         {
             return self.on_stale_prepare(ballot, promised, mutations);
         }
@@ -161,7 +163,7 @@ impl Acceptor {
         let report = self.report(mutations);
         AcceptorStep::Promised {
             ballot,
-            // The check above ensures that `maxBal` only increases.
+            // The check above ensures that `maxBal` only increases, unless that rule is broken.
             before: self.promised.replace(ballot),
             report,
         }

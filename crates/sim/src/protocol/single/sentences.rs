@@ -302,6 +302,10 @@ impl Sentences<'_> {
                 report,
             } => {
                 let reason = match before {
+                    Some(before) if before > ballot => tp!(
+                        "it forgets its promise for {ballot} (broken rule)",
+                        ballot = self.ballot(before)
+                    ),
                     Some(before) => tp!("higher than {ballot}", ballot = self.ballot(before)),
                     None if self.forgets_promises() => tp!("it remembers no earlier promise"),
                     None => tp!("it has no earlier promise"),

@@ -116,6 +116,12 @@ impl Definitions {
                 (self.may_promise, self.raised) =
                     ("m.bal # maxBal[a]", "IF m.bal > @ THEN m.bal ELSE @");
             }
+            Rule::PrepareLowersPromise if mutations.has_rule(Rule::AnswersEqualPrepare) => {
+                (self.may_promise, self.raised) = ("TRUE", "m.bal");
+            }
+            Rule::PrepareLowersPromise => {
+                (self.may_promise, self.raised) = ("m.bal # maxBal[a]", "m.bal")
+            }
         }
     }
 

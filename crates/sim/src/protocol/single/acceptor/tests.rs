@@ -340,3 +340,18 @@ fn amnesia_erases_its_parts_and_a_lost_promise_falls_back_to_the_vote() {
     assert_eq!(after(Amnesia::VOTE), (Some(n(4)), None));
     assert_eq!(after(Amnesia::ALL), (None, None));
 }
+
+#[test]
+fn a_late_prepare_lowers_the_promise_if_that_rule_is_broken() {
+    let (mut acceptor, broken) = (
+        Acceptor::default(),
+        Mutations::of_rules([Rule::PrepareLowersPromise]),
+    );
+    acceptor.on_prepare(n(2), broken);
+    acceptor.on_prepare(n(1), broken);
+    assert_eq!(acceptor.promised(), Some(n(1)));
+    assert!(matches!(
+        acceptor.on_accept(n(1), HELLO, broken),
+        AcceptorStep::Voted { .. }
+    ));
+}
