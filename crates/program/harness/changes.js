@@ -6,7 +6,8 @@ import { show } from './show.js';
 import { lineOfWrite } from './tracing.js';
 
 /**
- * @typedef {{ value: unknown, snapshot?: import('./snapshot.js').Snapshot }} Shown a value as it was last written as text
+ * @typedef {{ value: unknown, snapshot?: import('./snapshot.js').Snapshot, owner?: object }} Shown a value as it was last
+ *   written as text. `owner` has a field that counts as a variable.
  * @typedef {[path: string, text: string, line: number | undefined]} Change
  */
 
@@ -34,36 +35,36 @@ function accessorOf(object, key) {
 
 /**
  * @param {string} path
- * @param {[string, unknown][]} named the names in the path before its first index, as `lineOfWrite` takes them
- * @param {boolean} isIndexed whether the path has an index
  * @param {Shown | undefined} before
  * @param {Shown} after
+ * @param {() => number | undefined} lineOfPlace finds the line that has put the value in its place
  * @returns {Change[]}
  */
-function changedParts(path, named, isIndexed, before, after) {
+function changedParts(path, before, after, lineOfPlace) {
   const { value, snapshot } = after;
   if (before && before.value === value && before.snapshot === snapshot) return [];
   const text = textOf(after);
   if (before && textOf(before) === text) return [];
-  const isAlike = before?.snapshot && before.snapshot.prototype === snapshot?.prototype;
+  const isNew = !before || before.value !== value,
+    isAlike = before?.snapshot && before.snapshot.prototype === snapshot?.prototype,
+    line = isNew ? lineOfPlace() : undefined;
   /** @type {Change[]} */
   const parts = [];
-  if (snapshot && text.length > (isAlike ? WHOLE : SPLIT)) {
+  if (snapshot && (!isNew || text.length > (isAlike ? WHOLE : SPLIT))) {
     const [old, now] = [isAlike && before.snapshot ? contentsOf(before.snapshot) : new Map(), contentsOf(snapshot)];
+    const gone = { value: value instanceof Set ? false : undefined };
     if (Array.isArray(value) && now.size < old.size) now.set('length', { value: value.length });
-    else
-      for (const key of old.keys())
-        if (!now.has(key)) now.set(key, { value: value instanceof Set ? false : undefined });
+    else for (const key of old.keys()) if (!now.has(key)) now.set(key, gone);
     for (const [key, part] of now) {
       if (parts.length > MAX_CHANGES) break;
-      const accessor = accessorOf(value, key),
-        isName = !isIndexed && !Array.isArray(value) && /^\.([\w$]{2,}|[a-z])$/.test(accessor);
-      const names = isName ? [/** @type {[string, unknown]} */ ([key, part.value]), ...named] : named;
-      parts.push(...changedParts(path + accessor, names, !isName, old.get(key), part));
+      const place = () => lineOfWrite(value, key, part.value, isNew) ?? line;
+      parts.push(...changedParts(path + accessorOf(value, key), old.get(key), part, place));
     }
   }
   const isShorter = text.length <= SPLIT && `${path}${text}`.length <= parts.map(it => it[0] + it[1]).join().length;
-  return parts.length && !isShorter ? parts : [[path, text.slice(0, 4 * SPLIT), lineOfWrite(named)]];
+  if (parts.length && !((isShorter || text.length <= WHOLE) && parts.every(part => part[2] === parts[0][2])))
+    return parts;
+  return [[path, text.slice(0, 4 * SPLIT), parts.length ? parts[0][2] : line]];
 }
 
 /**
@@ -73,8 +74,9 @@ function changedParts(path, named, isIndexed, before, after) {
  */
 export function listChanges(before, after) {
   return [...new Set([...after.keys(), ...before.keys()])].flatMap(name => {
-    const shown = after.get(name) ?? { value: undefined };
-    const parts = changedParts(name, [[name.replace(/.*[.#]/, ''), shown.value]], false, before.get(name), shown);
+    const shown = after.get(name) ?? { value: undefined, owner: before.get(name)?.owner };
+    const place = () => lineOfWrite(shown.owner, name.replace(/.*\./, ''), shown.value, false);
+    const parts = changedParts(name, before.get(name), shown, place);
     return parts.length > MAX_CHANGES ? [...parts.slice(0, MAX_CHANGES), [`other parts of ${name}`, '…', null]] : parts;
   });
 }

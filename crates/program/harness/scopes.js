@@ -36,7 +36,7 @@ export function children(node) {
  * @param {Node} pattern
  * @returns {Node[]}
  */
-function targets(pattern) {
+export function targets(pattern) {
   switch (pattern?.type) {
     case 'Identifier':
       return [pattern];

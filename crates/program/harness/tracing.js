@@ -5,34 +5,27 @@
 import { cluster } from './cluster.js';
 import { around } from './instrument.js';
 import { isObject, keys, stringify } from './realm.js';
-import { isClass, isFunction } from './scopes.js';
+import { targets } from './scopes.js';
 import { own } from './show.js';
 import { step } from './step.js';
 
 /**
  * @typedef {import('./scopes.js').Node} Node
- * @typedef {{ line: number, name: string, owners?: string[], value: unknown }} Write An assignment or a call that
- *   changes its `owners`, or else a field of an object literal. `name` has got `value`. A string literal has neither.
+ * @typedef {object} Write
+ * @property {'variable' | 'field' | 'item' | 'object' | 'text'} kind an assignment to a variable or a named field, any
+ *   other change in place, or the evaluation of a literal
+ * @property {number} line
+ * @property {any} name the variables, the field, the code of the changed collection, or the keys that a literal spells out
+ * @property {any} subject the assigned value of a variable, the object that changes, or the literal's value
  */
 
 const MUTATOR = /^(push|pop|shift|unshift|splice|sort|reverse|fill|add|set|delete|clear)$/;
 
-/** @type {(target: Node | undefined) => string[]} The names along a path such as `disk.log[i].term`, or in a pattern. */
-function namesIn(target) {
-  if (!target) return [];
-  if (target.type === 'Identifier') return [target.name];
-  if (target.object) return [...namesIn(target.object), ...(target.computed ? [] : [target.property.name])];
-  const parts = target.elements ?? target.properties ?? [target.callee?.object ?? target.left ?? target.value];
-  return parts.flatMap(namesIn);
-}
-
-/** @type {(node: Node) => Node | undefined} What an expression changes in place. */
-function targetOf({ type, operator, left, argument, callee, arguments: args }) {
-  if (type === 'AssignmentExpression') return left;
-  if (type === 'UpdateExpression' || operator === 'delete') return argument;
-  if (type !== 'CallExpression') return undefined;
-  return callee.name === 'apply' ? args[0] : MUTATOR.test(callee.property?.name) ? callee.object : undefined;
-}
+/** @type {(node: Node, parent: Node) => boolean} Whether a member is assigned, updated or deleted. */
+const isWritten = (node, { type, left, operator }) =>
+  (type === 'AssignmentExpression' && left === node && operator !== '??=') ||
+  /^(UpdateExpression|ArrayPattern)$/.test(type) ||
+  operator === 'delete';
 
 /** Hooks the `return` or `continue` that ends a branch, unless it only gives a helper's answer or dispatches. */
 function hookExit(/** @type {Node} */ branch) {
@@ -51,38 +44,53 @@ function hookExit(/** @type {Node} */ branch) {
  * @returns {import('./instrument.js').Wrapper[]}
  */
 export function tracingHooks(node, parent, source) {
-  const { type, key, value, object, property, computed } = node,
-    { line } = node.loc.start;
-  const note = (/** @type {string} */ name, /** @type {string[] | undefined} */ owners = undefined) =>
-    ` __paxos.noteWrite(${line}, ${stringify(name)}, ${stringify(owners)}, (`;
+  const { type, value, object, property, computed, callee } = node,
+    { line } = node.loc.start,
+    code = (/** @type {Node} */ { start, end }) => source.slice(start, end);
+  /** @type {(part: Node, kind: Write['kind'], name?: unknown) => import('./instrument.js').Wrapper[]} */
+  const note = (part, kind, name) => [
+    around(part, ` __paxos.noteWrite("${kind}", ${line}, ${stringify(name)}, (`, '))'),
+  ];
   if (type === 'IfStatement') return [node.consequent, node.alternate].flatMap(hookExit);
+  if (type === 'ExpressionStatement' && node.expression.callee) {
+    // The step goes on after this call, so an exit within it decides nothing.
+    const siblings = [parent.body, parent.consequent].find(Array.isArray) ?? [],
+      next = siblings[siblings.indexOf(node) + 1];
+    const isLast = !next || /^(Break|Return)/.test(next.type);
+    return isLast ? [] : [around(node.expression, ' __paxos.dropExits(__paxos.countExits(), (', '))')];
+  }
   const isPassed = parent.value === node || parent.arguments?.includes(node);
-  if (type === 'Literal') return typeof value === 'string' && isPassed ? [around(node, note(''), '))')] : [];
-  if (type === 'Property') {
-    // Wrapping a function would take its name away.
-    if (parent.type !== 'ObjectExpression' || computed || !key.name || isFunction(value) || isClass(value)) return [];
-    if (!node.shorthand) return [around(value, note(key.name), '))')];
-    return key.name === '__proto__' ? [] : [around(node, '', `:${note(key.name)}${key.name}))`)];
+  if (type === 'Literal') return typeof value === 'string' && isPassed ? note(node, 'text') : [];
+  if (type === 'ObjectExpression')
+    return note(
+      node,
+      'object',
+      node.properties.map((/** @type {Node} */ part) => !part.computed && part.key?.name),
+    );
+  if (type === 'AssignmentExpression' || type === 'UpdateExpression') {
+    const names = targets(node.left ?? node.argument).map(({ name }) => name);
+    return names.length ? note(node, 'variable', names) : [];
   }
-  // Wrapping a part of a chain would change what `?.` skips, and what `new` or a call applies to.
-  if (parent.object === node || parent.callee === node) return [];
-  if (object && !computed && /^(length|size)$/.test(property.name) && object.type !== 'Super') {
-    const text = source.slice(node.start, node.end);
-    return text.includes('?.') ? [] : [around(object, ` __paxos.noteCount(${line}, ${stringify(text)}, (`, '))')];
-  }
-  const target = targetOf(node),
-    owners = namesIn(target),
-    isNamed = type === 'AssignmentExpression' && (target.name || (target.property && !target.computed));
-  return owners.length ? [around(node, note((isNamed && owners.pop()) || '', owners), '))')] : [];
+  if (callee?.name === 'apply' && node.arguments[0]?.name)
+    return note(node.arguments[0], 'item', code(node.arguments[0]));
+  // Wrapping a part of a chain would change what `?.` skips, and what `new` applies to.
+  if (!object || object.type === 'Super' || code(node).includes('?.') || parent.type === 'NewExpression') return [];
+  if (isWritten(node, parent))
+    return computed ? note(object, 'item', code(object)) : note(object, 'field', code(property));
+  if (parent.callee === node) return !computed && MUTATOR.test(property.name) ? note(object, 'item', code(object)) : [];
+  const isCount = !computed && /^(length|size)$/.test(property.name) && parent.object !== node;
+  return isCount ? [around(object, ` __paxos.noteCount(${line}, ${stringify(code(node))}, (`, '))')] : [];
 }
 
-/** What the traced copy calls. Each returns its last argument. */
+/** What the traced copy calls. Those with a last argument return it. */
 export const tracers = {
-  /** @type {(line: number, name: string, owners: string[] | undefined, value: unknown) => unknown} */
-  noteWrite(line, name, owners, value) {
-    step.writes.push({ line, name, owners, value });
-    return value;
+  /** @type {(kind: Write['kind'], line: number, name: unknown, subject: unknown) => unknown} */
+  noteWrite(kind, line, name, subject) {
+    step.writes.push({ kind, line, name, subject });
+    return subject;
   },
+  countExits: () => step.exits.length,
+  dropExits: (/** @type {number} */ count) => void (step.exits.length = Math.min(count, step.exits.length)),
   /** @type {(line: number, continues: boolean, result: unknown) => unknown} */
   noteExit(line, continues, result) {
     step.exits.push({ line, continues, result });
@@ -98,19 +106,31 @@ export const tracers = {
   },
 };
 
+/** The line of some writes, if they have only one. */
+const onlyLine = (/** @type {Write[]} */ writes) =>
+  writes.every(({ line }) => line === writes[0].line) ? writes[0]?.line : undefined;
+
 /**
- * The line that has written a value in this step, if that is certain.
- * @param {[name: string, value: unknown][]} path the names that lead to it, innermost first, with their values
+ * The line that has put a value in its place in this step, if that is certain.
+ * @param {any} owner the object that has it, or undefined for a variable
+ * @param {unknown} key
+ * @param {unknown} value
+ * @param {boolean} isNew whether the owner itself is new in its place
  */
-export function lineOfWrite(path) {
-  const { writes } = step;
-  for (const [index, [name, value]] of path.entries()) {
-    const exact = writes.filter(write => write.name === name && write.value === value),
-      inPlace = index === 0 ? writes.filter(write => write.owners?.includes(name)).pop() : undefined;
-    const write = inPlace ?? exact.find(({ owners }) => owners) ?? exact[0];
-    if (write) return write.line;
+export function lineOfWrite(owner, key, value, isNew) {
+  const ofKind = (/** @type {Write['kind']} */ kind) => step.writes.filter(write => write.kind === kind);
+  if (!owner) {
+    // A local variable may have the same name.
+    const writes = ofKind('variable').filter(({ name }) => name.includes(key));
+    return writes.filter(({ subject }) => subject === value).pop()?.line ?? onlyLine(writes);
   }
-  return undefined;
+  const assigned = ofKind('field').filter(({ name, subject }) => subject === owner && name === key);
+  if (assigned.length) return assigned.pop()?.line;
+  if (!isNew) return onlyLine(ofKind('item').filter(({ subject }) => subject === owner));
+  // An immutable object gets a value in the first copy that spells it out.
+  const isCopy = (/** @type {object} */ other) => keys(owner).every(name => Object.hasOwn(other, name));
+  const spells = (/** @type {Write} */ { name, subject }) => name.includes(key) && own(subject, String(key)) === value;
+  return ofKind('object').find(write => spells(write) && isCopy(write.subject))?.line;
 }
 
 /**
@@ -124,10 +144,10 @@ export function decidingExit(line, returned) {
   return exits.find(exit => exit.line === line) ?? exits[0] ?? { line, continues: false };
 }
 
-/** The first thing that this step has changed in place, with its line. It may be a local variable. */
+/** The first named collection that this step has changed, with its line. It may be a local variable. */
 export function firstMutation() {
-  const write = step.writes.find(({ name, owners }) => !name && owners);
-  return write && [write.owners?.at(-1), write.line];
+  const write = step.writes.find(({ kind, name }) => kind === 'item' && /^[\w$#.]{1,40}$/.test(name));
+  return write && [write.name, write.line];
 }
 
 /**
@@ -139,9 +159,7 @@ export function firstMutation() {
 export function lineOfSend(name, args) {
   const parts = args.flatMap(arg => (isObject(arg) ? keys(arg).map(key => own(arg, key)) : [arg]));
   const tag = cluster.receivers.size === 1 && parts.find(it => typeof it === 'string' && !cluster.indices.has(it));
-  const lines = new Set(
-    step.writes.filter(it => !it.name && !it.owners && it.value === (tag || name)).map(it => it.line),
-  );
+  const naming = step.writes.filter(({ kind, subject }) => kind === 'text' && subject === (tag || name));
   const callers = [...String(new Error().stack).matchAll(/<input>:(\d+)/g)].map(([, line]) => Number(line));
-  return callers.find(line => lines.has(line)) ?? (lines.size === 1 ? [...lines][0] : callers[0]);
+  return callers.find(line => naming.some(write => write.line === line)) ?? onlyLine(naming) ?? callers[0];
 }

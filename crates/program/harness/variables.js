@@ -63,12 +63,12 @@ export function listVariables(
       .map(key => [key, own(object, key)]),
     ...privateFields.filter(([, isIn]) => isIn(object)).map(([key, , read]) => [key, read(object)]),
   ];
-  /** @type {(name: string, value: any, isFixed: boolean) => void} */
-  const add = (name, value, isFixed) => {
+  /** @type {(name: string, value: any, isFixed: boolean, owner?: object) => void} */
+  const add = (name, value, isFixed, owner) => {
     if (isFixed && typeof value === 'function' && (intrinsics.has(value) || isBare(value))) return;
     if (!isFixed || !isRecord(value)) {
       const { text, brief } = showBoth(value, true);
-      shown?.set(name, { value, snapshot: snapshots.get(value) });
+      shown?.set(name, { value, owner, snapshot: snapshots.get(value) });
       return void rows.push([name, text, brief, shown ? fieldRows(name, value) : []]);
     }
     if (listed.has(value)) return;
@@ -79,7 +79,12 @@ export function listVariables(
       if (findsNested && isRecord(field) && !intrinsics.has(getPrototypeOf(field)) && fieldsOf(field).length)
         nested.add(path);
       // A restart rebuilds the objects on the disk, so they must be listed alike whatever refers to them.
-      add(path, field, value !== disk && (typeof field === 'function' || constants.has(field) || nested.has(path)));
+      add(
+        path,
+        field,
+        value !== disk && (typeof field === 'function' || constants.has(field) || nested.has(path)),
+        value,
+      );
     }
     if (typeof value === 'function')
       hidden.push([`${name}.prototype`, own(value, 'prototype')], [undefined, boundParts.get(value)?.[1]]);

@@ -244,6 +244,11 @@ fn folded(program: &Program, steps: &[Traced]) -> impl Iterator<Item = TraceStep
             let ticks = Vec::from_iter(group.iter().map(|tick| (tick.process, tick.step)));
             folded.says = describe_ticks(program, &ticks);
             folded.ticks = Some(group.len());
+            folded.line = folded.line.filter(|_| {
+                group
+                    .iter()
+                    .all(|tick| tick.step.handler == group[0].step.handler)
+            });
             folded.logs = group
                 .iter()
                 .flat_map(|tick| tick.step.outcome.logs.clone())

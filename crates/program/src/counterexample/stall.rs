@@ -3,7 +3,8 @@
 //!
 //! 1. a slot that stays open below a committed one;
 //! 2. the slot of a command that is committed, but not answered;
-//! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request;
+//! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request,
+//!    after the lines in which the servers ignore a client's retries;
 //! 4. the handlers that get messages, but never send or decide anything.
 
 use super::traced::Traced;
@@ -42,6 +43,8 @@ pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis 
         Some(index) => vec![describe_exchange(program, steps, index)],
         None => silent_handlers(program, &steps[start..]),
     };
+    let ignored = ignored_retries(program, steps, start).filter(|_| repeated.is_some());
+    sentences.splice(..0, ignored.iter().map(|it| it.0.clone()));
     sentences.extend(never_ran(program, steps).filter(|_| start == 0));
     let last_delivery = || {
         steps
@@ -51,7 +54,10 @@ pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis 
     Diagnosis {
         says: sentences.join(" "),
         repeats: repeated.is_some(),
-        length: repeated.or_else(last_delivery).map_or(0, |index| index + 1),
+        length: repeated
+            .or_else(last_delivery)
+            .max(ignored.map(|it| it.1))
+            .map_or(0, |index| index + 1),
     }
 }
 
@@ -105,6 +111,36 @@ fn unanswered(program: &Program, steps: &[Traced], start: usize) -> Option<(Stri
     ))
 }
 
+/// Says where each server returns from a client's retries, if none acts on them in the second half. Also returns the index
+/// of the step by which all have first done so.
+fn ignored_retries(program: &Program, steps: &[Traced], start: usize) -> Option<(String, usize)> {
+    let retries = |from| {
+        (from..steps.len()).filter(|&index| matches!(steps[index].step.cause, Cause::Proposal(..)))
+    };
+    let late = Vec::from_iter(retries((start + steps.len()) / 2).map(|index| &steps[index]));
+    let (mut clauses, mut shown) = (Vec::new(), 0);
+    for last in program
+        .ids()
+        .filter_map(|id| late.iter().rfind(|it| it.process == id))
+    {
+        let is_alike = |&index: &usize| {
+            steps[index].process == last.process && steps[index].step.exit() == last.step.exit()
+        };
+        shown = shown.max(retries(start).find(is_alike)?);
+        clauses.extend(
+            last.step
+                .exit()
+                .map(|exit| format!("{} {exit}", program.name(last.process))),
+        );
+    }
+    let is_ignored = program.traits.takes_requests && late.iter().all(|it| !has_effect(it.step));
+    let says = format!(
+        "In the end, no retry makes `request` send anything: {}.",
+        list(&clauses)
+    );
+    (is_ignored && !clauses.is_empty()).then_some((says, shown))
+}
+
 fn delivered(step: &Step) -> Option<&Message> {
     match &step.cause {
         Cause::Delivery(_, message) => Some(message),
@@ -141,12 +177,14 @@ fn request_of<'a>(steps: &'a [Traced], traced: &Traced) -> Option<&'a Traced<'a>
     Some(&steps[traced.sent_by?]).filter(|request| delivered(request.step).is_some())
 }
 
-/// Returns whether no earlier step runs the same handler, changes the same variables and sends as many messages.
+/// Returns whether no earlier step runs the same handler, changes the same variables, sends as many messages and
+/// returns in the same line.
 pub fn is_new(earlier: &[Traced], Traced { step, .. }: &Traced) -> bool {
     earlier.iter().all(|Traced { step: other, .. }| {
         let [mine, theirs] = [step, other].map(|step| step.changes.iter().map(|(name, _)| name));
         step.handler != other.handler
             || step.messages.len() != other.messages.len()
+            || step.outcome.return_line != other.outcome.return_line
             || mine.ne(theirs)
     })
 }

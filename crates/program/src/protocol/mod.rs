@@ -124,11 +124,7 @@ impl Protocol for Programmed {
             Cause::Delivery(from, _) => Some(from),
             _ => None,
         };
-        let sends = step.messages.iter().map(|(_, it)| it.label(MAX_SHOWN));
-        let mut effects = step.effects();
-        effects.extend(sends);
-        effects.dedup();
-        Some((step.handler.as_ref()?.0.clone(), sender, effects.join("; ")))
+        Some((step.handler.as_ref()?.0.clone(), sender, step.key()))
     }
 
     fn takes_commands(config: &Config) -> bool {

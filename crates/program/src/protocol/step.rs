@@ -15,7 +15,7 @@ use crate::live::command_id;
 use crate::monitor::describe_key;
 use crate::program::Program;
 use crate::property::Property;
-use crate::reply::{Change, Effects, Response};
+use crate::reply::{Change, Effects, Response, Variable};
 use crate::words::{MAX_SHOWN, command, list};
 
 /// A reader finds a line within a function of at most this many lines without its number.
@@ -158,28 +158,45 @@ impl Step {
     /// Returns the changed parts of the variables. A restart changes whole variables.
     pub fn changed_paths(&self) -> Vec<Change> {
         match self.cause {
-            Cause::Restart => self
-                .changes
-                .iter()
-                .map(|(name, text)| (name.clone(), text.clone(), None))
-                .collect(),
+            Cause::Restart => {
+                let is_changed =
+                    |it: &&Rc<Variable>| self.changes.iter().any(|(name, _)| *name == it.name);
+                let rows = self
+                    .outcome
+                    .variables
+                    .iter()
+                    .filter(is_changed)
+                    .flat_map(|it| it.rows());
+                rows.map(|it| (it.name.clone(), it.text.clone(), None))
+                    .collect()
+            }
             _ => self.outcome.trail.paths.clone(),
         }
     }
 
     /// Describes what the step changed, learned, committed and replied, or why it failed.
     pub fn effects(&self) -> Vec<String> {
+        self.effects_of(&self.changed_paths())
+    }
+
+    /// Identifies the step by its effects and messages. Stored notes contain the start of this text, so it has no line
+    /// numbers or paths, and must not be reworded.
+    pub fn key(&self) -> String {
+        let whole = |(name, text): &(String, String)| (name.clone(), text.clone(), None);
+        let mut effects = self.effects_of(&Vec::from_iter(self.changes.iter().map(whole)));
+        effects.extend(self.messages.iter().map(|(_, it)| it.label(MAX_SHOWN)));
+        effects.dedup();
+        effects.join("; ")
+    }
+
+    fn effects_of(&self, changes: &[Change]) -> Vec<String> {
         let failure = self.outcome.failure.iter().map(|it| match it.property {
             Property::Assertion => format!("the assertion in line {} fails", it.line),
             _ => format!("line {} throws", it.line),
         });
-        let paths = self.changed_paths();
-        let by_line = paths.chunk_by(|one, next| self.at_line(one.2) == self.at_line(next.2));
-        let changes =
-            Vec::from_iter(by_line.map(|same| describe_changes(same) + &self.at_line(same[0].2)));
-        (!changes.is_empty())
-            .then(|| changes.join(", "))
-            .into_iter()
+        let by_line = changes.chunk_by(|one, next| self.at_line(one.2) == self.at_line(next.2));
+        by_line
+            .map(|same| describe_changes(same) + &self.at_line(same[0].2))
             .chain(self.decisions())
             .chain(failure)
             .collect()

@@ -188,11 +188,9 @@ fn second_step(program: &str) -> String {
     );
     let report = test(&source, &json!({"proposers": 1, "steps": 500})).unwrap();
     let says = &report.trace[1].says;
-    says.split_once(": ")
-        .unwrap()
-        .1
-        .replace(", calls = 2", "")
-        .replace("calls = 2; ", "")
+    let effects = says.split_once(": ").unwrap().1.split("; ");
+    let own = effects.map(|it| it.trim_end_matches("calls = 2").trim_end_matches(", "));
+    Vec::from_iter(own.filter(|it| !it.is_empty())).join("; ")
 }
 
 #[test]
@@ -212,6 +210,18 @@ fn a_step_shows_the_parts_that_it_changes_and_their_lines() {
             "wal.get(3) = 7, wal.get(2) = undefined (line 2)",
         ),
         (
+            format!("let state = {{ a: {long}, view: 0 }};\nconst enter = s => ({{ ...s, view: 1 }});\nfunction act() {{ state = enter(state);\ndisk.view = state.view; }}"),
+            "state.view = 1 (line 2); disk.view = 1 (line 4)",
+        ),
+        (
+            "const link = { sent: 0, ticks: 5 }, links = [link];\nfunction act() { --link.ticks;\nlink.ticks = 9; }".into(),
+            "link.ticks = 9, links = [{sent: 0, ticks: 9}] (line 3)",
+        ),
+        (
+            "const rounds = new Map([[1, 0]]);\nfunction act() { rounds.set(2, 0);\nrounds.delete(1); }".into(),
+            "rounds = Map {2 => 0}",
+        ),
+        (
             "const tell = tag => send(me, 'Note', { tag });\nfunction* run() {\nyield tell('ping'); }\nconst act = () => run().next();".into(),
             r#"sends Note({tag: "ping"}) to P (line 3)"#,
         ),
@@ -226,6 +236,31 @@ fn a_step_shows_the_parts_that_it_changes_and_their_lines() {
     assert!(
         first.text.ends_with(r#": state.mode = "leader""#),
         "{first:?}"
+    );
+}
+
+#[test]
+fn only_the_exit_that_ends_a_step_is_named() {
+    let source = "function observe(n) { if (n) return; }
+        const propose = () => send(learners, 'Ask', 1);
+        function receiveAsk(n) { observe(n); if (![n].sort()[0]) learn(n); }";
+    let diagnosis = stalled(source).diagnosis.unwrap();
+    assert!(diagnosis.ends_with("decides nothing."), "{diagnosis}");
+}
+
+#[test]
+fn the_lines_that_ignore_a_retry_come_first() {
+    let source = edited(
+        "raft",
+        r#"if (role !== "leader") return;"#,
+        r#"if (role !== "lead") return;"#,
+    );
+    let diagnosis = stalled(&source).diagnosis.unwrap();
+    assert!(
+        diagnosis.starts_with(
+            "In the end, no retry makes `request` send anything: A returns at line 71"
+        ),
+        "{diagnosis}"
     );
 }
 

@@ -6,7 +6,7 @@
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document};
-use paxos_ui::state::{Action, Build, CompareAction, ManualDelivery, NarrateAction, Runs};
+use paxos_ui::state::{Action, CompareAction, ManualDelivery, NarrateAction};
 use paxos_view::view::description::Described as _;
 use paxos_view::view::diagram::{Diagram, Fate};
 use paxos_view::view::rails::ends_in_trunk;
@@ -275,11 +275,10 @@ fn a_card_counts_the_variables_that_have_no_room() {
     );
     let film = user.page.film(true).unwrap();
     let still = film.still(film.duration());
-    // A card in a video has room for four variables. On a proposer's card, the fourth is the variable that changed
-    // last.
-    let expected = [">g<", ">+3 more<", ">k<", ">+2<"];
+    // A card in a video has room for four variables. The fourth is the variable that changed last.
+    let expected = [">g<", ">+3 more<", ">m<", ">+2<"];
     assert!(expected.iter().all(|it| still.contains(it)), "{still}");
-    assert!(!still.contains(">d<") && !still.contains(">l<"), "{still}");
+    assert!(!still.contains(">d<") && !still.contains(">k<"), "{still}");
 }
 
 #[test]
