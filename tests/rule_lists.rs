@@ -49,8 +49,8 @@ fn the_schema_lists_every_rule() {
             ("\n    \"rule\": {", rules(false)),
             ("\n    \"variant\": {", rules(true)),
         ] {
-            let columns: [(_, fn(Rule) -> &'static str); 2] = [
-                ("\"enum\": [", Rule::name),
+            let columns = [
+                ("\"enum\": [", Rule::name as fn(Rule) -> &'static str),
                 ("\"enumDescriptions\": [", Rule::meaning),
             ];
             for (key, column) in columns {

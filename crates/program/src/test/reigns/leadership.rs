@@ -197,6 +197,15 @@ impl<'a, 'w> Reigns<'a, 'w> {
             .try_for_each(|reply| self.deliver(reply))
     }
 
+    /// Returns whether a reply is the last message to a group, and repeats none that was delivered since `first`.
+    fn is_last_news(&self, first: usize, reply: usize, group: Group) -> bool {
+        let messages = &self.world.messages;
+        let mut delivered = messages[first..reply].iter().filter(|it| it.deliveries > 0);
+        let mut later = messages[reply + 1..].iter();
+        later.all(|it| !group.has(it.name.route.1))
+            && !delivered.any(|it| it.is_like(&messages[reply]))
+    }
+
     /// Delivers the messages within a group from `first` on, except those of `abstainer` to itself. It stops once a
     /// `candidate` has won, and returns the first message of its latest phase.
     pub fn flow(
@@ -229,23 +238,11 @@ impl<'a, 'w> Reigns<'a, 'w> {
             );
             next = message + 1;
             self.deliver(message)?;
-            // After a reply, a leader's short timer may correct a follower, but is often just its heartbeat. It is so
-            // for certain if the follower has only repeated itself.
-            let (earlier, reply) = (
-                &self.world.messages[first..message],
-                &self.world.messages[message],
-            );
-            let is_news = !earlier
-                .iter()
-                .any(|other| other.deliveries > 0 && other.is_like(reply));
-            let is_last = self.world.messages[next..]
-                .iter()
-                .all(|message| !group.has(message.name.route.1));
+            // After a reply, a leader's short timer may correct a follower, but is often just its heartbeat.
             if self.may_continue()
                 && (!is_reply
                     || Some(to) == candidate
-                    || is_last
-                        && is_news
+                    || self.is_last_news(first, message, group)
                         && self.world.decisions == decisions
                         && self.setting.random.percent(60))
             {
