@@ -18,7 +18,7 @@ use crate::view::wrong_line::{WrongLine, wrong_line};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::throttle::use_throttled;
 use crate::app::look::Look;
-use crate::app::state::{Action as _, Dispatch, Mode, Page, Playback, Runs, TimeAction};
+use crate::app::state::{Action, Dispatch, Mode, Page, Playback, Runs, TimeAction};
 
 /// The number of past rows that are shown, unless the user asks for all.
 const PAST_ROWS: usize = 300;
