@@ -4,8 +4,6 @@
 
 // @ts-expect-error: script/site/code.mjs makes it from examples/programs.
 import catalog from 'catalog';
-// @ts-expect-error: wasm-bindgen generates this file during the build.
-import init from '../playground_code.js';
 import { CONTRACT } from './contract.js';
 import { Editor, mountStylesIn } from './editor.js';
 import { Remote, modules } from './remote.js';
@@ -100,11 +98,13 @@ export default async function start() {
     document.head.append(link);
   });
   const [page] = modules();
+  const bindings = import(new URL('code-worker.js', import.meta.url).href);
   mountStylesIn(/** @type {CSSStyleSheet} */ (link.sheet));
   const editor = new Editor();
   provide(editor);
   await showPreview(editor);
-  await init({ module_or_path: await page });
+  const [module] = await Promise.all([page, bindings]);
+  await /** @type {any} */ (globalThis).paxosInit({ module_or_path: module });
   document.getElementById('front')?.remove();
   if (parent === window) cacheForOffline();
 }
