@@ -76,7 +76,7 @@ export function listChanges(before, after) {
   return [...new Set([...after.keys(), ...before.keys()])].flatMap(name => {
     const shown = after.get(name) ?? { value: undefined, owner: before.get(name)?.owner };
     const place = () => lineOfWrite(shown.owner, name.replace(/.*\./, ''), shown.value, false);
-    const parts = changedParts(name, before.get(name), shown, place);
+    const parts = changedParts(name.replace(/\.(\d+)$/, '[$1]'), before.get(name), shown, place);
     return parts.length > MAX_CHANGES ? [...parts.slice(0, MAX_CHANGES), [`other parts of ${name}`, '…', null]] : parts;
   });
 }

@@ -5,7 +5,7 @@
 //! 2. the slot of a command that is committed, but not answered;
 //! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request,
 //!    after the lines in which the servers ignore a client's retries;
-//! 4. the handlers that get messages, but never send or decide anything.
+//! 4. the kinds of message after which nothing is ever sent or decided.
 
 use super::traced::Traced;
 use crate::live::command_id;
@@ -326,30 +326,53 @@ fn describe_result(
     )
 }
 
-/// Names the handlers that are called, but never send or decide anything, with what their last call does instead.
+/// Names the kinds of input after which nothing is ever sent or decided, with what the last one does instead.
 fn silent_handlers(program: &Program, steps: &[Traced]) -> Vec<String> {
-    let silent = (0..program.handlers.len()).filter_map(|handler| {
-        let is_call = |step: &&Step| match step.cause {
-            Cause::Proposal(..) => handler == 0,
-            _ => handler_of(step) == Some(handler),
+    let mut inputs = Vec::from_iter(steps.iter().filter_map(|Traced { step, .. }| {
+        let kind = match &step.cause {
+            Cause::Proposal(..) => (0, 0),
+            Cause::Delivery(_, it) => (it.payload.handler, message_kind(program, &it.payload)),
+            _ => return None,
         };
-        let calls = Vec::from_iter(steps.iter().map(|traced| traced.step).filter(is_call));
-        let last = calls
-            .last()
-            .filter(|_| calls.iter().all(|step| step.outcome.is_silent()))?;
+        Some((kind, *step))
+    }));
+    inputs.sort_by_key(|it| it.0);
+    let kinds = inputs.chunk_by(|one, next| one.0 == next.0);
+    let silent = kinds.filter(|calls| calls.iter().all(|it| it.1.outcome.is_silent()));
+    let describe = |calls: &[((usize, u32), &Step)]| {
+        let (kind, last) = calls[calls.len() - 1];
         let times = match calls.len() {
             1 => "once".into(),
             times => count(times as u64, "time", "times"),
         };
+        let handler = &program.handlers[kind.0];
+        let called = program
+            .receiver(&handler.name)
+            .filter(|_| handler.is_result);
+        let has_other_kinds = inputs.iter().any(|it| it.0.0 == kind.0 && it.0 != kind);
+        let runs = match (called, delivered(last).filter(|_| has_other_kinds)) {
+            (Some(called), _) => {
+                let Handler { name, line, .. } = &program.handlers[called];
+                format!(
+                    "A caller gets a result of {} {times}",
+                    with_line(name, *line)
+                )
+            }
+            (None, Some(message)) => format!(
+                "{} runs {times} for a message like {}",
+                named(last),
+                message.label(MAX_SHOWN)
+            ),
+            (None, None) => format!("{} runs {times}", named(last)),
+        };
         let changes = changes(last).map(|changes| format!(" Its last call {changes}."));
-        Some(format!(
-            "{} runs {times}, but sends and decides nothing.{}{}",
-            named(last),
+        format!(
+            "{runs}, but sends and decides nothing.{}{}",
             changes.unwrap_or_default(),
             exit(last)
-        ))
-    });
-    silent.take(MAX_NAMED).collect()
+        )
+    };
+    silent.take(MAX_NAMED).map(describe).collect()
 }
 
 fn never_ran(program: &Program, steps: &[Traced]) -> Option<String> {

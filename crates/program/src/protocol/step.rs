@@ -148,7 +148,7 @@ impl Step {
     /// Says where the step has left its function or its loop, unless that has run to its end.
     pub fn exit(&self) -> Option<String> {
         let verb = if self.outcome.trail.continues {
-            "continues"
+            "skips the rest of the iteration"
         } else {
             "returns"
         };

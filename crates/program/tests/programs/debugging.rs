@@ -275,7 +275,44 @@ fn a_write_to_hidden_state_is_not_called_nothing() {
         const propose = value => send(learners, 'Mail', value), receiveMail = mail => void actor.next(mail);";
     assert_mentions(
         stalled(source).diagnosis.as_deref(),
-        &["writes to `seen` (line 3). It continues at line 4."],
+        &["writes to `seen` (line 3). It skips the rest of the iteration at line 4."],
+    );
+}
+
+#[test]
+fn a_result_that_is_dropped_names_the_handler_that_gave_it() {
+    let source =
+        "const propose = value => { call(acceptors[0], 'Ask').then(ok => ok && learn(value)); };
+        function receiveAsk() { return false; }";
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &["A caller gets a result of `receiveAsk` (line 2) once, but sends and decides nothing."],
+    );
+}
+
+#[test]
+fn a_single_handler_is_silent_for_one_kind_of_message() {
+    let source = "const propose = value => send(acceptors, 'Mail', { type: 'ask', value });
+        function receiveMail(mail) {
+          if (mail.type === 'ask') return send(learners, 'Mail', { ...mail, type: 'vote' });
+          if (mail.type === 'vote') return;
+          learn(mail.value); }";
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &[
+            "for a message like Mail({type: \"vote\"",
+            "It returns at line 4.",
+        ],
+    );
+}
+
+#[test]
+fn a_numeric_key_is_written_as_javascript() {
+    let source = "const tally = {}, propose = () => send(learners, 'Vote', 10);
+        function receiveVote(n) { tally[n] = 1; if (!n) learn(n); }";
+    assert_mentions(
+        stalled(source).diagnosis.as_deref(),
+        &["changes `tally[10]`"],
     );
 }
 
