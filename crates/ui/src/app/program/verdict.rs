@@ -5,11 +5,18 @@ use yew::prelude::*;
 use super::markup::{on_code, prose};
 use super::navigation::visit;
 use super::storage;
+use crate::app::browser::dom::window_size;
 use crate::app::browser::focus::focus_soon;
 use crate::app::browser::identity::ByAddress;
 use crate::app::state::program::{Catalog, CodeAction, Kind, Request, Verdict};
-use crate::app::state::{Action, CompareAction, Dispatch, Page};
+use crate::app::state::{Action, CompareAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{manual_link, press};
+
+/// Returns whether the diagram can open below the stage without squeezing the variables out of the cards.
+fn has_room_for_diagram() -> bool {
+    let (width, height) = window_size();
+    width > 860.0 && height >= 720.0
+}
 
 /// Draws the panel.
 pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
@@ -69,8 +76,12 @@ fn Panel(props: &PanelProps) -> Html {
         html! { <button type="button" class="where fails" {onclick}>{ format!("Line {line}") }</button> }
     });
     let play = verdict.counterexample.map(|stage| {
-        let onclick = on_code(dispatch, CodeAction::Play(stage)).reform(|event| {
+        let view = dispatch.clone();
+        let onclick = on_code(dispatch, CodeAction::Play(stage)).reform(move |event| {
             focus_soon(".controls .primary, .bar .primary");
+            if has_room_for_diagram() {
+                view.dispatch(Action::View(ViewAction::ShowDiagram(true)));
+            }
             event
         });
         let (class, label) = if verdict.is_aside {

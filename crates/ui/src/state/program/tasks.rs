@@ -376,7 +376,6 @@ impl Page {
             );
             self.offer(Offer::Notes(left));
         }
-        self.panels.diagram = true;
         // The note editor would cover the captions.
         (self.notes.selected, self.notes.is_editing) = (None, false);
         self.editor.is_shown &= std::mem::take(&mut self.editor.keeps_code_shown);
