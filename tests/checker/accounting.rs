@@ -357,6 +357,11 @@ fn a_counterexample_explains_its_broken_rule() {
             "although it has promised 1.Q",
             "Broken rule: Acceptors ignore their promises",
         ),
+        (
+            "prepare-lowers-promise",
+            "and promises, although it has promised 1.Q",
+            "Broken rule: Acceptors promise lower",
+        ),
         ("amnesia", "crashes, forgets", "crashes"),
     ] {
         let mut query = Query::default();
@@ -380,7 +385,7 @@ fn a_counterexample_explains_its_broken_rule() {
         assert!(
             notes[0].contains(&format!(
                 "Broken rule: {}",
-                paxos_playground::protocol::single::Mutation::broken_rule(rule)
+                paxos_playground::protocol::AnyMutation::named(rule)
                     .unwrap()
                     .label()
             )),

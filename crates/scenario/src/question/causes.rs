@@ -18,10 +18,15 @@ pub(super) fn explain(model: &Model, names: &ModelNames, trace: &[Action], steps
     // Track each acceptor's highest promise, and the ballots that have already sent an `Accept`.
     let mut promised = vec![None; model.acceptors as usize];
     let mut used = Vec::new();
+    let despite = |higher| format!(", although it has promised {}", names.ballot(higher));
     for (action, step) in trace.iter().zip(steps) {
         match *action {
             Action::Phase1b { acceptor, ballot } => {
                 let promise = &mut promised[acceptor as usize];
+                let may_answer = model.mutations.has(Mutation::AnswersAnyPrepare);
+                if let Some(higher) = promise.filter(|its| *its > ballot && !may_answer) {
+                    step.says += &despite(higher);
+                }
                 *promise = Some(ballot).max(*promise);
             }
             Action::Phase2a { ballot, value } => {
@@ -51,7 +56,7 @@ pub(super) fn explain(model: &Model, names: &ModelNames, trace: &[Action], steps
                 acceptor, ballot, ..
             } => {
                 if let Some(higher) = promised[acceptor as usize].filter(|its| *its > ballot) {
-                    step.says += &format!(", although it has promised {}", names.ballot(higher));
+                    step.says += &despite(higher);
                 }
             }
             Action::Forget { acceptor, lost } if lost.promise => promised[acceptor as usize] = None,
