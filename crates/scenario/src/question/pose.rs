@@ -113,6 +113,10 @@ impl Question {
             Mutations::of_rules(model.mutations.rules().chain(own).chain(rules.rules()));
         let rules = model.protocol.check(model.mutations);
         rules.map_err(ModelError::NoSuchRule)?;
+        if let Some(rule) = model.protocol.unsupported(model.mutations) {
+            let (field, protocol) = (rule.name(), model.protocol);
+            return Err(ModelError::Inapplicable { field, protocol });
+        }
         let expected = scenario.and_then(Scenario::expected_violation);
         let reach = self.reach.as_ref().map(|_| Property::Reach);
         let property = reach.or(self.property).or(expected.map(Property::One));

@@ -126,6 +126,13 @@ impl ProtocolName {
         }
     }
 
+    /// Returns the first of these rules that the protocol does not support. Unlike [`ProtocolName::check`], it also
+    /// finds those that [`Mutation`] lacks.
+    #[doc(hidden)]
+    pub fn unsupported(self, mutations: Mutations) -> Option<Rule> {
+        mutations.rules().find(|&rule| !self.has(rule.into()))
+    }
+
     /// Returns the invariants that apply to this protocol.
     pub fn invariants(self) -> InvariantSet {
         match self {

@@ -328,6 +328,9 @@ impl Setup {
         // Reject a mutation that would have no effect, because it would make the rule look unnecessary.
         let rules = self.protocol.check(self.mutations);
         rules.map_err(SetupError::NoSuchRule)?;
+        if let Some(rule) = self.protocol.unsupported(self.mutations) {
+            return Err(SetupError::Extension(ExtensionError::LaterRule(rule)));
+        }
         let mut log_rules = self.log_mutations.iter();
         if let Some(rule) = log_rules.find(|rule| !self.protocol.has((*rule).into())) {
             return Err(SetupError::LogRule(rule));

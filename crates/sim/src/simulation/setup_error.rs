@@ -8,6 +8,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::base::QuorumError;
+use crate::protocol::rule::Rule;
 use crate::protocol::{ExtensionRule, LeaseTerms, NoSuchRule};
 
 use super::Millis;
@@ -170,6 +171,9 @@ pub enum ExtensionError {
     Rule(ExtensionRule),
     /// A setting of single-decree Paxos is used with another protocol.
     SingleDecree,
+    /// Like [`SetupError::NoSuchRule`], for a rule that the released enum lacks.
+    #[doc(hidden)]
+    LaterRule(Rule),
 }
 
 impl fmt::Display for ExtensionError {
@@ -178,6 +182,7 @@ impl fmt::Display for ExtensionError {
             Self::SingleDecree => f.write_str(
                 "rounds, rules.aboveOwnPromise and network.loopback require the protocol paxos",
             ),
+            Self::LaterRule(rule) => write!(f, "the rule {} requires paxos", rule.name()),
             Self::Protocol => f.write_str("window and lease require multi-paxos"),
             Self::Window(window) => {
                 write!(f, "window is {window} but must be from 1 to {WINDOW_LIMIT}")

@@ -80,7 +80,8 @@ impl<'a> Playback<'a> {
             .iter()
             .filter(|_| !with_violation);
         let shown = shown.filter_map(|(variant, _)| Mutation::variant(variant.name()));
-        let mutations = Mutations::of(variants.iter().chain(shown).chain(mutations.iter()));
+        let variants = variants.iter().chain(shown);
+        let mutations = variants.fold(mutations, |all, variant| all.with(variant, true));
         let mut player = Player::new(self, mutations)?;
         let trace = self.validator.trace;
         let before = self.before_violation();

@@ -385,3 +385,17 @@ fn new_value_below_an_earlier_accept_is_unsafe() {
     sim.until(40);
     assert_eq!(sim.violated(), ["accept-is-safe"], "1.P has another value");
 }
+
+#[test]
+fn every_rule_of_the_table_is_refused_by_a_protocol_that_lacks_it() {
+    use crate::protocol::{Mutations, ProtocolName, rule::Rule};
+    for protocol in ProtocolName::ALL {
+        for rule in Rule::ALL {
+            let mut setup = sim("PABCL").setup;
+            (setup.protocol, setup.mutations) = (protocol, Mutations::of_rules([rule]));
+            let error = setup.validate().err().map(|why| why.to_string());
+            let is_refused = error.is_some_and(|why| why.contains(rule.name()));
+            assert_eq!(is_refused, !protocol.has(rule.into()), "{rule:?}");
+        }
+    }
+}
