@@ -83,6 +83,12 @@ impl Program {
         exact.or_else(|| names().position(|name| name.is_some_and(is_similar)))
     }
 
+    /// If a handler takes the results of a `call`, returns the index of the handler that gives them.
+    pub(crate) fn callee(&self, handler: usize) -> Option<usize> {
+        let handler = &self.handlers[handler];
+        self.receiver(&handler.name).filter(|_| handler.is_result)
+    }
+
     /// Loads a program. `cluster` chooses the processes, given the program's traits (the features that its code uses).
     pub(crate) fn load(
         file: &str,

@@ -260,9 +260,7 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
                 line.unwrap_or_default()
             ))
         });
-    let handler = handler_of(last.step).map(|index| &program.handlers[index]);
-    let result = handler.filter(|handler| handler.is_result);
-    let ending = match result.and_then(|result| program.receiver(&result.name)) {
+    let ending = match handler_of(last.step).and_then(|handler| program.callee(handler)) {
         Some(called) => describe_result(program, called, request, last.step),
         None => describe_delivery(request, last.step),
     };
@@ -345,10 +343,7 @@ fn silent_handlers(program: &Program, steps: &[Traced]) -> Vec<String> {
             1 => "once".into(),
             times => count(times as u64, "time", "times"),
         };
-        let handler = &program.handlers[kind.0];
-        let called = program
-            .receiver(&handler.name)
-            .filter(|_| handler.is_result);
+        let called = program.callee(kind.0);
         let has_other_kinds = inputs.iter().any(|it| it.0.0 == kind.0 && it.0 != kind);
         let runs = match (called, delivered(last).filter(|_| has_other_kinds)) {
             (Some(called), _) => {
@@ -365,7 +360,7 @@ fn silent_handlers(program: &Program, steps: &[Traced]) -> Vec<String> {
             ),
             (None, None) => format!("{} runs {times}", named(last)),
         };
-        let changes = changes(last).map(|changes| format!(" Its last call {changes}."));
+        let changes = changes(last).map(|changes| format!(" The last time, it {changes}."));
         format!(
             "{runs}, but sends and decides nothing.{}{}",
             changes.unwrap_or_default(),
