@@ -5,17 +5,17 @@ use yew::prelude::*;
 use super::markup::{on_code, prose};
 use super::navigation::visit;
 use super::storage;
-use crate::app::browser::dom::window_size;
+use crate::app::browser::dom::{ONE_COLUMN, window_size};
 use crate::app::browser::focus::focus_soon;
 use crate::app::browser::identity::ByAddress;
 use crate::app::state::program::{Catalog, CodeAction, Kind, Request, Verdict};
 use crate::app::state::{Action, CompareAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{manual_link, press};
 
-/// Returns whether the diagram can open below the stage without squeezing the variables out of the cards.
+/// Returns whether the window can show the code, the stage and the diagram at once.
 fn has_room_for_diagram() -> bool {
     let (width, height) = window_size();
-    width > 860.0 && height >= 720.0
+    width > ONE_COLUMN && height >= 720.0
 }
 
 /// Draws the panel.
