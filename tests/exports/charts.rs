@@ -185,7 +185,7 @@ fn a_sequence_shows_faults_reports_and_late_messages() {
         |     *     *     |     |  y is chosen again: A and B voted
         < - - o - - o - - o     |  Accepted(3, y)
         x lost
-        ? still delayed
+        ? not yet arrived
     "#]]
     .assert_eq(&text(&script(FAULTS), View::Sequence));
     expect![[r#"
@@ -242,7 +242,7 @@ fn a_sequence_shows_a_change_of_leader() {
         :     o - - @  Accepted(2.S3, slot 3, c)
         :     o - - @  Accepted(2.S3, slot 4, d)
         @ to itself
-        ? still delayed
+        ? not yet arrived
         Heartbeats, grants and votes sent to followers are not drawn.
     "#]]
     .assert_eq(&text(&script(GAP), View::Sequence));

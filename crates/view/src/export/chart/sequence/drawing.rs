@@ -126,7 +126,7 @@ impl Sequence {
                 t!("to itself"),
             ),
             (has(Fate::Lost), cross(ORIGIN), t!("lost")),
-            (has(Fate::Waiting), waiting(ORIGIN), t!("still delayed")),
+            (has(Fate::Waiting), waiting(ORIGIN), t!("not yet arrived")),
             (
                 self.has_leg(&|leg| leg.late_since.is_some()),
                 delay,

@@ -217,7 +217,7 @@ impl Message {
             ),
             (self.is_ignored, t!("not counted")),
             (all(Fate::Lost), t!("lost")),
-            (all(Fate::Waiting), t!("still delayed")),
+            (all(Fate::Waiting), t!("not yet arrived")),
         ];
         let words = comma_list(words.into_iter().filter(|it| it.0).map(|it| it.1));
         (!words.is_empty()).then(|| format!("({words})"))

@@ -48,7 +48,7 @@ impl Sequence {
         }
         let key = [
             (Fate::Lost, format!("x {}", t!("lost"))),
-            (Fate::Waiting, format!("? {}", t!("still delayed"))),
+            (Fate::Waiting, format!("? {}", t!("not yet arrived"))),
         ];
         let key = key
             .into_iter()
