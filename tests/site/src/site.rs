@@ -84,3 +84,15 @@ pub fn repository() -> PathBuf {
     let top = here.ancestors().nth(2);
     top.expect("this package is in tests/site").to_owned()
 }
+
+/// Returns the number of lessons in the course, so that a new lesson changes no test.
+pub fn lesson_count() -> usize {
+    let folder = repository().join("crates/scenario/src/scenario/library");
+    let files = std::fs::read_dir(folder).expect("the library folder exists");
+    let is_lesson = |file: &std::fs::DirEntry| {
+        let text = std::fs::read_to_string(file.path()).expect("a scenario is text");
+        let scenario: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
+        scenario["lesson"]["question"].is_string()
+    };
+    files.flatten().filter(is_lesson).count()
+}

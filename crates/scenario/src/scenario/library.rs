@@ -34,7 +34,7 @@ macro_rules! library {
             $($(Lesson::of($lesson, include_str!(concat!("library/", $lesson, ".json"))),)*)*
         ];
 
-        /// The scenarios that a page has from the start.
+        /// The scenarios that the main page and an embed have from the start.
         pub(super) const ESSENTIAL: &[(&str, &str)] = library!(@files $($($lesson)*)* "live-cluster");
     };
 }

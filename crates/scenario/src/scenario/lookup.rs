@@ -1,7 +1,7 @@
 //! Looks up built-in scenarios.
 //!
-//! With the feature `on-demand-library`, a WebAssembly program starts with only the lessons and the live cluster. It
-//! gets the other scenarios from [`load_library`] or [`include_library`].
+//! With the feature `on-demand-library`, a WebAssembly program starts with only the first scenario. It gets the others
+//! from [`include_lessons`], [`include_library`] and [`load_library`].
 
 use std::sync::OnceLock;
 
@@ -12,13 +12,15 @@ const IS_ON_DEMAND: bool = cfg!(all(feature = "on-demand-library", target_arch =
 
 type Texts = &'static [(&'static str, &'static str)];
 
+const OPENING: Texts = &[BUILT_IN[0]];
+static INCLUDED: OnceLock<Texts> = OnceLock::new();
 static LOADED: OnceLock<Texts> = OnceLock::new();
 
 /// Returns the JSON text of the built-in scenario with this id.
 pub(super) fn text_of(id: &str) -> Option<&'static str> {
     let find = |texts: Texts| Some(texts.iter().find(|it| it.0 == id)?.1);
     match IS_ON_DEMAND {
-        true => find(ESSENTIAL).or_else(|| find(LOADED.get()?)),
+        true => find(INCLUDED.get().unwrap_or(&OPENING)).or_else(|| find(LOADED.get()?)),
         false => find(BUILT_IN),
     }
 }
@@ -45,13 +47,19 @@ pub fn has_library() -> bool {
     !IS_ON_DEMAND || LOADED.get().is_some()
 }
 
+/// Makes the lessons and the live cluster a part of the program that calls this.
+#[doc(hidden)]
+pub fn include_lessons() {
+    let _ = INCLUDED.set(ESSENTIAL);
+}
+
 /// Makes all built-in scenarios a part of the program that calls this.
 #[doc(hidden)]
 pub fn include_library() {
     let _ = LOADED.set(BUILT_IN);
 }
 
-/// Loads the site's `library.json`, and returns whether it has every missing scenario.
+/// Loads the site's `library.json`, which `lessons.json` may follow, and returns whether no scenario is missing now.
 #[doc(hidden)]
 pub fn load_library(file: String) -> bool {
     let texts = entries(file.leak());

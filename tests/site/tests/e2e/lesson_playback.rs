@@ -2,7 +2,7 @@
 //! next lesson.
 
 use serde::Deserialize;
-use site_tests::{Page, browser_test, key};
+use site_tests::{Page, browser_test, key, lesson_count};
 
 /// The state of a lesson in one animation frame.
 #[derive(Debug, Deserialize)]
@@ -71,7 +71,8 @@ async fn start_lesson(page: &Page, id: &str) {
 fn play_pauses_at_each_note_for_its_reading_time() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button("Play lesson 1 of 16").await;
+        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+            .await;
         wait_for_note(&page, 0).await;
         page.eval::<()>(RECORD_FRAMES).await;
         wait_for_note(&page, 1).await;
@@ -166,7 +167,8 @@ fn reduced_motion_jumps_directly_between_notes() {
 fn nothing_is_scheduled_while_a_note_is_shown() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button("Play lesson 1 of 16").await;
+        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+            .await;
         wait_for_note(&page, 0).await;
         page.click_button("Next").await;
         wait_for_note(&page, 1).await;
@@ -198,7 +200,8 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         page.go_to_step(7).await;
         wait_for_note(&page, 6).await;
         assert!(page.has_button("Challenge: One crash stops it all").await);
-        page.click_button("Lesson 2 of 16 →").await;
+        page.click_button(&format!("Lesson 2 of {} →", lesson_count()))
+            .await;
         is_lesson(2).await;
         page.open_lesson("Lessons", "late-proposer").await;
         is_lesson(4).await;
@@ -215,7 +218,8 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .await;
         assert!(diagram.matches("” is chosen").count() == 2 && diagram.contains("chosen again"));
         // The keyboard can open the next lesson too.
-        page.tab_to("Lesson 5 of 16 →").await;
+        page.tab_to(&format!("Lesson 5 of {} →", lesson_count()))
+            .await;
         page.press_key(key::SPACE).await;
         is_lesson(5).await;
     });

@@ -1,7 +1,8 @@
-//! Tests the download of the built-in scenarios that are not lessons.
+//! Tests the download of the built-in scenarios that a page does not contain.
 
 use site_tests::{Host, browser_test};
 
+use crate::code_editor;
 use crate::lazy_loading::fetched;
 
 #[test]
@@ -39,5 +40,18 @@ fn a_failed_download_is_reported_and_can_be_retried() {
         host.write("library.json", &library);
         page.click_button("Close scenarios").await;
         page.open_scenario("Hello", "amnesia").await;
+    });
+}
+
+#[test]
+fn the_editor_downloads_the_lessons_only_for_a_link_that_is_based_on_one() {
+    browser_test(async |page| {
+        let page = code_editor::open(page, "paxos").await;
+        assert!(!fetched(&page).await.contains(&"lessons.json".into()));
+        let file = include_str!("../../../links/hello-in-the-middle.txt");
+        let link = file.lines().next().unwrap();
+        let page = code_editor::open(page, &format!("paxos&speed=1#{link}")).await;
+        assert_eq!(page.with_role("proposer").await, ["P"]);
+        assert!(fetched(&page).await.contains(&"lessons.json".into()));
     });
 }

@@ -1,4 +1,4 @@
-//! Downloads the built-in scenarios that are not lessons, when the page first needs one.
+//! Downloads the built-in scenarios that the page does not contain, when it first needs one.
 
 use std::cell::RefCell;
 
@@ -12,6 +12,7 @@ use yew::platform::spawn_local;
 use crate::base::i18n::{add_catalog, language};
 use crate::base::mark;
 use crate::scenario::load_library;
+use crate::state::{Build, Page};
 
 /// The error if the download fails.
 pub const NOT_LOADED: &str =
@@ -39,7 +40,11 @@ pub async fn download() -> Option<()> {
                 .unwrap_or_default(),
         );
     }
-    load_library(text_of(scenarios).await?).then_some(())
+    let mut text = text_of(scenarios).await?;
+    if !Page::HAS_COURSE {
+        text += &text_of(window.fetch_with_str("./lessons.json")).await?;
+    }
+    load_library(text).then_some(())
 }
 
 async fn text_of(request: Promise) -> Option<String> {
