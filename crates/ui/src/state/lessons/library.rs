@@ -12,7 +12,7 @@ use yew::platform::spawn_local;
 use crate::base::i18n::{add_catalog, language};
 use crate::base::mark;
 use crate::scenario::load_library;
-use crate::state::{Build, Page};
+use crate::state::{Lessons, Page};
 
 /// The error if the download fails.
 pub const NOT_LOADED: &str =
