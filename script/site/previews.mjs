@@ -77,7 +77,9 @@ function tell(name, image, kind) {
 }
 
 function artist() {
-  const { NPM_BUILD } = process.env;
+  const { NPM_BUILD, PAXOS_LOOPBACK } = process.env;
+  // No other site can fetch a card from script/server.
+  if (PAXOS_LOOPBACK) return null;
   if (!NPM_BUILD) {
     console.log('Skipping preview cards: resvg and DejaVu were not found in NPM_BUILD, which script/build sets.');
     return null;
