@@ -32,5 +32,5 @@ pub use host::Host;
 pub use page::{Page, State};
 pub use runner::{browser_test, browser_test_on, skipped_in_webkit};
 pub use serve::Serve;
-pub use site::{Site, lesson_count, repository};
+pub use site::{Site, course, lesson_number, next_lesson, repository};
 pub use stage::{EventRow, Message, MessageMarker, Point};

@@ -85,14 +85,21 @@ pub fn repository() -> PathBuf {
     top.expect("this package is in tests/site").to_owned()
 }
 
-/// Returns the number of lessons in the course, so that a new lesson changes no test.
-pub fn lesson_count() -> usize {
-    let folder = repository().join("crates/scenario/src/scenario/library");
-    let files = std::fs::read_dir(folder).expect("the library folder exists");
-    let is_lesson = |file: &std::fs::DirEntry| {
-        let text = std::fs::read_to_string(file.path()).expect("a scenario is text");
-        let scenario: serde_json::Value = serde_json::from_str(&text).expect("it is JSON");
-        scenario["lesson"]["question"].is_string()
-    };
-    files.flatten().filter(is_lesson).count()
+/// Returns the ids of the lessons in order. Tests take numbers from here, so that a new lesson changes none of them.
+pub fn course() -> Vec<&'static str> {
+    let list = include_str!("../../../crates/scenario/src/scenario/library.rs");
+    let (_, list) = list.split_once("\nlibrary! {").expect("it has the list");
+    let lessons = list.lines().map(str::trim);
+    let lessons = lessons.take_while(|line| *line != "others {");
+    Vec::from_iter(lessons.filter_map(|line| line.strip_prefix('"')?.strip_suffix('"')))
+}
+
+/// Returns the number of the lesson with this id, from 1.
+pub fn lesson_number(id: &str) -> usize {
+    1 + course().iter().position(|it| *it == id).expect("a lesson")
+}
+
+/// Returns the name of the button that leads on from the lesson with this id.
+pub fn next_lesson(id: &str) -> String {
+    format!("Lesson {} of {} →", lesson_number(id) + 1, course().len())
 }

@@ -1,7 +1,7 @@
 //! Tests the front page: its demo cluster, in which a click crashes a process; its entry points to the playground; and
 //! navigating back to it.
 
-use site_tests::{Page, Pointer, browser_test, key, lesson_count};
+use site_tests::{Page, Pointer, browser_test, course, key};
 
 /// Returns whether the front page is visible and the playground behind it is not.
 async fn is_front_page(page: &Page) -> bool {
@@ -94,7 +94,7 @@ fn click_crashes_a_process_of_the_live_cluster() {
 fn play_starts_the_first_lesson_and_history_navigates() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+        page.click_button(&format!("Play lesson 1 of {}", course().len()))
             .await;
         page.wait_until("playback has started", async |page| {
             page.state().await.time > 0.0

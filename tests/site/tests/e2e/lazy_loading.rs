@@ -5,7 +5,7 @@ use std::process::Command;
 use std::rc::Rc;
 use std::time::Duration;
 
-use site_tests::{Host, Page, browser_test, built_site, lesson_count, repository};
+use site_tests::{Host, Page, browser_test, built_site, course, repository};
 
 /// Returns the name of the file in the built site that has this prefix and suffix.
 fn built_file(begin: &str, end: &str) -> String {
@@ -116,7 +116,7 @@ fn missing_wasm_is_reported_and_can_be_retried() {
     browser_test(async |page| {
         let (host, page) = without_wasm(&page).await;
         page.open_front_page().await;
-        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+        page.click_button(&format!("Play lesson 1 of {}", course().len()))
             .await;
         wait_for_load_error(&page).await;
         page.visit(&format!("{}?scenario=duel", host.base())).await;

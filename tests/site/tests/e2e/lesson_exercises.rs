@@ -1,6 +1,6 @@
 //! Tests what a lesson on the log points at, and the exercise at its end.
 
-use site_tests::{Page, Pointer, browser_test, lesson_count};
+use site_tests::{Page, Pointer, browser_test, next_lesson};
 
 use crate::lesson_layout::show_step;
 
@@ -46,8 +46,7 @@ fn the_page_notices_when_an_exercise_is_done() {
             texts(page, ".now h2").await == ["✓ Exercise done"]
         })
         .await;
-        page.button(&format!("Lesson 15 of {} →", lesson_count()))
-            .await;
+        page.button(&next_lesson("log-gap")).await;
         assert_eq!(page.axe_violations().await, [""; 0]);
     });
 }

@@ -1,6 +1,6 @@
 //! Tests that a lesson has a large stage (the drawing of the cluster), few controls and a caption that does not move.
 
-use site_tests::{Page, browser_test, key, lesson_count};
+use site_tests::{Page, browser_test, course, key, next_lesson};
 
 /// A script that returns the stage's share of the window, the caption's top left corner, and whether the two overlap.
 const LAYOUT: &str =
@@ -31,13 +31,13 @@ fn every_lesson_has_a_large_stage_and_few_controls() {
         page.set_viewport(1366, 650).await;
         page.emulate_media("prefers-reduced-motion", "reduce").await;
         page.open_front_page().await;
-        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+        page.click_button(&format!("Play lesson 1 of {}", course().len()))
             .await;
         page.click_button("Scenarios: Lessons").await;
         page.center_of("dialog[open] .fold").await;
         let lessons = "return [...document.querySelectorAll('dialog[open] .fold[open] [data-scenario]')].map(e => e.dataset.scenario)";
         let lessons: Vec<String> = page.eval(lessons).await;
-        assert_eq!(lessons.len(), lesson_count());
+        assert_eq!(lessons, course());
         page.click_button("Close scenarios").await;
         for id in lessons {
             page.open_lesson("Lessons", &id).await;
@@ -77,8 +77,7 @@ fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
         assert!(!overlaps);
         page.select_process("A").await;
         page.click_button("Crash A").await;
-        page.button(&format!("Lesson 2 of {} →", lesson_count()))
-            .await;
+        page.button(&next_lesson("hello")).await;
         assert_eq!(page.axe_violations().await, [""; 0]);
         page.click_button("Back to the lesson").await;
         page.wait_until("A is up again", async |page| page.is_up("A").await)

@@ -2,7 +2,7 @@
 //! next lesson.
 
 use serde::Deserialize;
-use site_tests::{Page, browser_test, key, lesson_count};
+use site_tests::{Page, browser_test, course, key, lesson_number, next_lesson};
 
 /// The state of a lesson in one animation frame.
 #[derive(Debug, Deserialize)]
@@ -71,7 +71,7 @@ async fn start_lesson(page: &Page, id: &str) {
 fn play_pauses_at_each_note_for_its_reading_time() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+        page.click_button(&format!("Play lesson 1 of {}", course().len()))
             .await;
         wait_for_note(&page, 0).await;
         page.eval::<()>(RECORD_FRAMES).await;
@@ -167,7 +167,7 @@ fn reduced_motion_jumps_directly_between_notes() {
 fn nothing_is_scheduled_while_a_note_is_shown() {
     browser_test(async |page| {
         page.open_front_page().await;
-        page.click_button(&format!("Play lesson 1 of {}", lesson_count()))
+        page.click_button(&format!("Play lesson 1 of {}", course().len()))
             .await;
         wait_for_note(&page, 0).await;
         page.click_button("Next").await;
@@ -200,11 +200,10 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         page.go_to_step(7).await;
         wait_for_note(&page, 6).await;
         assert!(page.has_button("Challenge: One crash stops it all").await);
-        page.click_button(&format!("Lesson 2 of {} →", lesson_count()))
-            .await;
+        page.click_button(&next_lesson("hello")).await;
         is_lesson(2).await;
         page.open_lesson("Lessons", "late-proposer").await;
-        is_lesson(4).await;
+        is_lesson(lesson_number("late-proposer")).await;
         page.go_to_step(7).await;
         wait_for_note(&page, 6).await;
         page.click_button("Diagram").await;
@@ -218,10 +217,9 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .await;
         assert!(diagram.matches("” is chosen").count() == 2 && diagram.contains("chosen again"));
         // The keyboard can open the next lesson too.
-        page.tab_to(&format!("Lesson 5 of {} →", lesson_count()))
-            .await;
+        page.tab_to(&next_lesson("late-proposer")).await;
         page.press_key(key::SPACE).await;
-        is_lesson(5).await;
+        is_lesson(lesson_number("late-proposer") + 1).await;
     });
 }
 
