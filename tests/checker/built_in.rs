@@ -1,7 +1,5 @@
 //! Model-checks the built-in scenarios, both unchanged and with each rule broken, against a table of expected results.
 
-use std::collections::BTreeSet;
-
 use paxos_playground::checker::{Limits, ModelError, Outcome, Verdict, check};
 use paxos_playground::protocol::single::Mutation;
 use paxos_playground::question::{LogQuestion, Posed, Question, Report};
@@ -18,117 +16,51 @@ fn outcome(posed: &Posed, states: u64) -> Outcome {
     check(&posed.model, limits).unwrap()
 }
 
-/// A scenario's id; the invariant that it violates, if any, with the counterexample's length; and the proposers that
-/// the check adds so that two values compete.
-type Known = (
-    &'static str,
-    Option<(&'static str, usize)>,
-    &'static [&'static str],
-);
-
-const KNOWN: [Known; 55] = [
-    ("accept-ignores-promise", Some(("agreement", 12)), &[]),
-    ("accept-keeps-promise", Some(("agreement", 17)), &[]),
-    ("amnesia", Some(("agreement", 13)), &[]),
-    ("answers-any-prepare", None, &[]),
-    ("answers-equal-prepare", None, &["Q"]),
-    ("chained", None, &[]),
-    ("chosen-is-not-learned", None, &["Q"]),
-    ("counts-messages", Some(("agreement", 10)), &[]),
-    ("crash-with-storage", None, &[]),
-    (
-        "cs-104890-adding",
-        Some(("learned-implies-chosen", 13)),
-        &[],
-    ),
-    ("delayed-accept", None, &[]),
-    ("duel", None, &[]),
-    ("duel-ends", None, &[]),
-    ("first-vote-only", None, &[]),
-    ("first-vote-wins", None, &[]),
-    ("flexible-quorums", None, &[]),
-    ("forgetful-proposer", Some(("agreement", 9)), &[]),
-    ("four-2-2", Some(("agreement", 12)), &[]),
-    ("four-2-3", None, &[]),
-    ("four-3-2", None, &[]),
-    ("hello", None, &["Q"]),
-    ("highest-ballot-wins", None, &[]),
-    ("highest-vote", None, &[]),
-    ("keeps-highest-vote", None, &[]),
-    ("late-and-double-promise", None, &["Q"]),
-    ("late-proposer", None, &[]),
-    (
-        "learner-adds-ballots",
-        Some(("learned-implies-chosen", 10)),
-        &[],
-    ),
-    ("majority-down", None, &["Q"]),
-    ("minority-down", None, &["Q"]),
-    ("minority-partition", None, &[]),
-    ("mit-homework", None, &[]),
-    ("mit-same-value", None, &[]),
-    ("most-votes", Some(("agreement", 22)), &[]),
-    ("mypaxos-18", None, &[]),
-    ("one-boss", None, &[]),
-    ("one-vote-learns", Some(("learned-implies-chosen", 5)), &[]),
-    ("one-vote-per-ballot", Some(("agreement", 14)), &[]),
-    ("one-way-link", None, &["Q"]),
-    ("ongaro-chosen", None, &[]),
-    ("ongaro-seen", None, &[]),
-    ("ongaro-unseen", None, &[]),
-    ("own-value-always", Some(("agreement", 12)), &[]),
-    ("promise-as-vote-ballot", Some(("agreement", 18)), &[]),
-    ("proposer-dies", None, &[]),
-    ("quorum-loss", None, &[]),
-    ("quorums-that-do-not-meet", Some(("agreement", 12)), &[]),
-    ("rough-network", None, &[]),
-    ("scylla-6299-ab", None, &[]),
-    ("scylla-6299-bc", None, &[]),
-    ("shared-ballots", Some(("agreement", 9)), &[]),
-    ("so-29880949", None, &[]),
-    ("so-29880949-broken", Some(("agreement", 17)), &[]),
-    ("stale-promise", Some(("agreement", 10)), &[]),
-    ("strict-accept", None, &["Q"]),
-    ("why-promise", Some(("agreement", 12)), &[]),
-];
-
 /// Scenarios with five acceptors and three ballots. Their models have nearly two million states, too many to search
 /// here.
 const LARGE: [&str; 2] = ["cs-104890", "ps-five-acceptors"];
 
+/// Returns the ids of the scenarios to search. Multi-Paxos scenarios use another model and have their own test below.
+fn searchable() -> impl Iterator<Item = &'static str> {
+    let ids = BUILT_IN.iter().map(|(id, _)| *id);
+    ids.filter(|id| !built_in(id).unwrap().setup.protocol.has_log() && !LARGE.contains(id))
+}
+
 #[test]
 fn each_single_decree_scenario_gets_its_expected_conclusive_verdict() {
-    let known = KNOWN.iter().map(|(id, ..)| *id).chain(LARGE);
-    // Multi-Paxos scenarios use another model and have their own test below.
-    let built_in_ids = BUILT_IN.iter().map(|(id, _)| *id);
-    let built_in_ids = built_in_ids.filter(|id| !built_in(id).unwrap().setup.protocol.has_log());
-    assert_eq!(
-        known.collect::<BTreeSet<_>>(),
-        built_in_ids.collect::<BTreeSet<_>>()
-    );
-    for (id, broken, added) in KNOWN {
+    let mut lines = Vec::new();
+    for id in searchable() {
         let posed = Question::default().pose(built_in(id).as_ref()).unwrap();
         let report = Report::of(&posed, &outcome(&posed, 1_000_000), 0.0);
-        let found = report.steps.map(|steps| (report.property, steps));
-        assert_eq!(found, broken, "{id}");
-        let wanted = if broken.is_some() {
-            "violated"
-        } else {
-            "holds"
+        let (wanted, mut line) = match report.steps {
+            Some(steps) => (
+                "violated",
+                format!("{id}: violates {} in {steps} steps", report.property),
+            ),
+            None => ("holds", format!("{id}: holds")),
         };
-        assert_eq!((report.verdict, &report.vacuous), (wanted, &None), "{id}");
+        assert_eq!(
+            (report.verdict, &report.vacuous),
+            (wanted, &None),
+            "{id}; if its model is too large, add it to LARGE"
+        );
         let about = report.about;
-        let who: Vec<&str> = about.added.iter().map(|one| &*one.proposer).collect();
-        assert_eq!(who, added, "{id}");
+        // The check adds proposers so that two values compete.
+        for added in &about.added {
+            line += &format!(", with {} added", added.proposer);
+        }
         assert!(about.values >= 2 && about.ballots >= 2, "{id}: {about:?}");
+        lines.push(line + "\n");
     }
+    lines.sort();
+    expect_test::expect_file!["verdicts.txt"].assert_eq(&lines.concat());
 }
 
 #[test]
 #[ignore = "slow"]
 fn no_scenario_passes_with_a_broken_rule() {
     let mut violated = 0;
-    for (id, ..) in KNOWN {
+    for id in searchable() {
         // `FirstVoteOnly` can split the votes forever, but that violates no invariant, so it is left out.
         let is_unsafe = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
         for mutation in Mutation::broken_rules().filter(is_unsafe) {
