@@ -43,15 +43,16 @@ fn a_failed_download_is_reported_and_can_be_retried() {
     });
 }
 
+/// The lesson `duel` at its start. The link has only what differs from the lesson.
+const DUEL: &str = "1BGR1ZWwAAAAAAAYBCQIKCgQDAVABQQFMAAAAADIyAAAAAKABAQIFSGVsbG8FV29ybGQCAAAAAKABAAEBAQAAAAAAAAAAAAAAAAAAAABbhA";
+
 #[test]
 fn the_editor_downloads_the_lessons_only_for_a_link_that_is_based_on_one() {
     browser_test(async |page| {
-        let page = code_editor::open(page, "paxos").await;
+        page.open("?code=paxos").await;
         assert!(!fetched(&page).await.contains(&"lessons.json".into()));
-        let file = include_str!("../../../links/hello-in-the-middle.txt");
-        let link = file.lines().next().unwrap();
-        let page = code_editor::open(page, &format!("paxos&speed=1#{link}")).await;
-        assert_eq!(page.with_role("proposer").await, ["P"]);
+        page.open(&format!("?code=paxos&speed=1#{DUEL}")).await;
+        code_editor::wait_for_text(&page, "#playground", "“World” at 80 ms").await;
         assert!(fetched(&page).await.contains(&"lessons.json".into()));
     });
 }

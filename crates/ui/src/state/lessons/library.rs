@@ -29,7 +29,7 @@ thread_local! {
 }
 
 /// Downloads the scenarios, and returns `None` if that fails. Without their translations, they stay in English.
-pub async fn download() -> Option<()> {
+async fn download() -> Option<()> {
     let window = web_sys::window()?;
     let scenarios = window.fetch_with_str("./library.json");
     if language() != "en" {
