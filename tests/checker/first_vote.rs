@@ -7,8 +7,10 @@ use paxos_playground::checker::{
     Action, Limits, Model, ModelNames, Outcome, Property, Verdict, check, search_on,
 };
 use paxos_playground::protocol::ProtocolName;
+use paxos_playground::protocol::rule::Rule;
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
-use paxos_playground::question::counterexample;
+use paxos_playground::question::{Question, counterexample};
+use paxos_playground::scenario::built_in;
 
 /// Returns a model with one proposal for each value.
 fn model(acceptors: u32, values: u32) -> Model {
@@ -175,4 +177,20 @@ fn a_single_acceptor_never_gets_stuck_but_votes_twice_with_amnesia() {
         .iter()
         .filter(|step| matches!(step, Action::Vote { .. }));
     assert_eq!((trace.len(), votes.count()), (5, 2));
+}
+
+#[test]
+fn a_question_about_first_vote_refuses_every_rule_that_it_lacks() {
+    let scenario = built_in("first-vote-wins");
+    for rule in Rule::ALL {
+        let error = Question::default()
+            .model_with(Mutations::of_rules([rule]), scenario.as_ref())
+            .err();
+        let is_refused = error.is_some_and(|why| why.to_string().contains(rule.name()));
+        assert_eq!(
+            is_refused,
+            !ProtocolName::FirstVote.has(rule.into()),
+            "{rule:?}"
+        );
+    }
 }

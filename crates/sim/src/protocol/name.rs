@@ -116,8 +116,7 @@ impl ProtocolName {
     /// # Errors
     /// Returns the first mutation that it does not support.
     pub fn check(self, mutations: Mutations) -> Result<(), NoSuchRule> {
-        let is_unsupported = |mutation: &Mutation| !self.has_rule_of(*mutation);
-        match mutations.iter().find(is_unsupported) {
+        match self.unsupported(mutations).and_then(Rule::released) {
             Some(mutation) => Err(NoSuchRule {
                 mutation,
                 protocol: self,
