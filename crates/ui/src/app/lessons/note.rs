@@ -17,7 +17,7 @@ use crate::simulation::visible;
 use crate::view::narration::describe_change;
 
 use super::quiz::{question_caption, spoken_answers};
-use crate::app::state::{CoursePosition, Mode, Page};
+use crate::app::state::{CoursePosition, Lessons, Mode, Page};
 
 /// The text before the first note of a scenario that has no summary.
 const NO_SUMMARY: &str = mark!("Press Play, or Next for the first note.");
@@ -159,8 +159,10 @@ pub fn caption(page: &Page, run: &Run) -> Html {
         takeaway(page, run).map(|_| "takeaway"),
         is_done.then_some("done")
     );
+    // Beside the code editor, a long caption scrolls, and no button may be near it to take the focus.
+    let tabindex = (!Page::HAS_COURSE).then_some("0");
     html! {
-        <div {class}>
+        <div {class} {tabindex}>
             if is_done { <Reveal /> }
             <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown, &|text| look.prose(text)) }</div></div>
             { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its, &|text| text.into()) }</div> }) }
