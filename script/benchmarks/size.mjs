@@ -13,6 +13,7 @@ const GROUPS = [
   ['on first interaction: the playground', /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['a minimal embed, until ready', /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
   ['when one is needed: the scenarios that are not lessons', /^library\.json$/],
+  ['in the editor, for a link that is based on one: the lessons', /^lessons\.json$/],
   ['on the first check: the model checker and its worker', /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],
   ['on the first export or diagram: the core module', /^(paxos_core(\.js|_bg\.wasm)|(conform|paxos_trace|trace-input|core|loader|paxos_playground)\.js)$/],
   ['on the first trace: trace validation', /^(paxos_trace(\.js|_bg\.wasm)|(conform|trace-input|loader)\.js)$/],

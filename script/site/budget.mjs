@@ -12,6 +12,7 @@ const BUDGETS = [
   ['the app, loaded on first interaction', 1_000_000, /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/],
   ['a minimal embed, until ready', 700_000, /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/],
   ['the scenarios that are not lessons, loaded when one is needed', 25_000, /^library\.json$/],
+  ['the lessons, loaded by the editor for a link that is based on one', 15_000, /^lessons\.json$/],
   ['Chinese', 51_000, /^(locales\/zh\.playground\.txt|(i18n|front-language)\.js)$/],
   ['Chinese for the scenarios that are not lessons', 25_000, /^locales\/zh\.scenarios\.txt$/],
   ['the model checker, loaded on first check', 540_000, /^(paxos_check(\.js|_bg\.wasm)|(checker|check|loader|search|team|team-member)\.js)$/],

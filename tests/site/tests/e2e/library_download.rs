@@ -49,7 +49,9 @@ const DUEL: &str = "1BGR1ZWwAAAAAAAYBCQIKCgQDAVABQQFMAAAAADIyAAAAAKABAQIFSGVsbG8
 #[test]
 fn the_editor_downloads_the_lessons_only_for_a_link_that_is_based_on_one() {
     browser_test(async |page| {
-        page.open("?code=paxos").await;
+        page.open("?code=paxos&scenario=duel").await;
+        let text = "return document.body.textContent";
+        assert!(!page.eval::<String>(text).await.contains("Unknown scenario"));
         assert!(!fetched(&page).await.contains(&"lessons.json".into()));
         page.open(&format!("?code=paxos&speed=1#{DUEL}")).await;
         code_editor::wait_for_text(&page, "#playground", "“World” at 80 ms").await;

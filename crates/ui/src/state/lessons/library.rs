@@ -32,6 +32,7 @@ thread_local! {
 async fn download() -> Option<()> {
     let window = web_sys::window()?;
     let scenarios = window.fetch_with_str("./library.json");
+    let lessons = (!Page::HAS_COURSE).then(|| window.fetch_with_str("./lessons.json"));
     if language() != "en" {
         let url = ["./locales/", language(), ".scenarios.txt"].concat();
         add_catalog(
@@ -41,8 +42,8 @@ async fn download() -> Option<()> {
         );
     }
     let mut text = text_of(scenarios).await?;
-    if !Page::HAS_COURSE {
-        text += &text_of(window.fetch_with_str("./lessons.json")).await?;
+    if let Some(lessons) = lessons {
+        text += &text_of(lessons).await?;
     }
     load_library(text).then_some(())
 }
