@@ -38,7 +38,8 @@ fn switching_keeps_the_moment_and_is_remembered() {
         )
         .await;
         page.wait_until("the page is in Chinese", async |page| {
-            page.eval("return document.documentElement.matches('[lang=zh][data-ready=true]')")
+            // While the page reloads, its document may have no root element.
+            page.eval("return !!document.querySelector(':root[lang=zh][data-ready=true]')")
                 .await
         })
         .await;
