@@ -76,8 +76,9 @@ function tell(name, image, kind) {
   return { title: plain(title), text: plain(text) };
 }
 
+const { NPM_BUILD, PAXOS_LOOPBACK } = process.env;
+
 function artist() {
-  const { NPM_BUILD, PAXOS_LOOPBACK } = process.env;
   // No other site can fetch a card from script/server.
   if (PAXOS_LOOPBACK) return null;
   if (!NPM_BUILD) {
@@ -124,11 +125,12 @@ write('chart-dark.css', chartDarkStyle);
 mkdirSync(join(folder, 'scenario'), { recursive: true });
 for (const [index, scenario] of scenarios.entries()) {
   const { id, title, summary: text, json } = scenario;
-  const svg = core.picture(json);
-  write(`scenario/${id}.svg`, light(core.brief_picture(json) ?? svg));
-  write(`scenario/${id}-still.svg`, core.still(json));
+  const brief = light(core.brief_picture(json) ?? core.picture(json));
+  write(`scenario/${id}.svg`, brief);
+  // A still takes a whole animation to lay out, which would delay each of script/server's builds.
+  write(`scenario/${id}-still.svg`, PAXOS_LOOPBACK ? brief : core.still(json));
   const image = draw && `scenario/${id}.png`;
-  if (image) write(image, draw(card({ title, text, picture: diagram(svg) })));
+  if (image) write(image, draw(card({ title, text, picture: diagram(core.picture(json)) })));
   const data = about({ title: `${title} · ${PLACE}`, text, kind: 'article', file: `scenario/${id}.html`, image, below: '../' });
   write(`scenario/${id}.html`, scenarioPage(scenario, data, scenarios[index - 1], scenarios[index + 1]));
 }
