@@ -1,5 +1,6 @@
 //! The `wasm-bindgen` command with only the options that the site's build passes. `script/bootstrap` compiles it if it
-//! cannot download the real one, most of whose dependencies belong to its test runner.
+//! cannot download the real one, most of whose dependencies belong to its test runner. To compile it again after
+//! an edit, delete `wasm-bindgen-*` in the tools folder.
 
 use std::error::Error;
 
