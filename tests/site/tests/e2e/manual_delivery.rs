@@ -3,6 +3,8 @@
 
 use site_tests::{Page, Point, Pointer, browser_test, key};
 
+use crate::code_editor::stop_timers;
+
 /// Waits for an entry in the list of next actions whose name contains `what`, and clicks it.
 async fn click_action(page: &Page, what: &str) {
     let script = format!(
@@ -105,6 +107,8 @@ fn challenge_is_solved_on_a_phone() {
 fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
     browser_test(async |page| {
         page.open("?goal=outvoted").await;
+        // On a busy machine, the driver can hold the button long enough for a long press.
+        stop_timers(&page, 550).await;
         click_action(&page, "P proposes").await;
         let at = message_position(&page, "Prepare").await;
         page.tap(Pointer::Mouse, at).await;
