@@ -396,6 +396,16 @@ fn phone_links_to_the_editor_and_shows_code_and_run_separately() {
                 .await
         );
         assert_eq!(page.axe_violations().await, [""; 0]);
+
+        page.click_button("Diagram").await;
+        let is_roomy =
+            "const box = document.querySelector('paxos-diagram')?.getBoundingClientRect();
+            const controls = document.querySelector('.controls').getBoundingClientRect();
+            return box?.height > innerHeight / 2 && box.top >= 0 && box.bottom <= controls.top";
+        page.wait_until("the diagram fills half the window", async |page| {
+            page.eval(is_roomy).await
+        })
+        .await;
     });
 }
 
