@@ -265,7 +265,7 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
         None => describe_delivery(request, last.step),
     };
     format!(
-        "This exchange repeats: {}. {ending}",
+        "This kind of exchange repeats: {}. {ending}",
         Vec::from_iter(sends).join(", and ")
     )
 }

@@ -353,7 +353,7 @@ fn a_repeating_exchange_is_shown_once_and_ends_at_its_handler() {
         let report = stalled(&source);
         assert_mentions(
             report.diagnosis.as_deref(),
-            &["This exchange repeats", handler],
+            &["This kind of exchange repeats", handler],
         );
         let scenario: serde_json::Value = serde_json::from_str(&report.scenario.unwrap()).unwrap();
         let script = scenario["script"].as_array().unwrap();
@@ -404,7 +404,7 @@ fn elections_that_keep_failing_are_a_repeating_exchange() {
     let source = sample("../styles/poll-fixed.js").replace(">= log.length - 1", ">= log.length");
     assert_mentions(
         stalled(&source).diagnosis.as_deref(),
-        &["This exchange repeats", "granted: false"],
+        &["This kind of exchange repeats", "granted: false"],
     );
 }
 
@@ -441,7 +441,10 @@ fn an_exchange_that_repeats_without_timers_is_a_stall() {
     ] {
         let report = stalled(&source);
         assert_mentions(report.cause.as_deref(), &parts);
-        assert_mentions(report.diagnosis.as_deref(), &["This exchange repeats"]);
+        assert_mentions(
+            report.diagnosis.as_deref(),
+            &["This kind of exchange repeats"],
+        );
     }
 }
 

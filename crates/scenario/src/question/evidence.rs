@@ -170,7 +170,7 @@ fn violating_event(scenario: &Scenario, invariant: Invariant) -> Option<(Millis,
                 .map(|slot| format!(" in slot {slot}"))
                 .unwrap_or_default();
             format!(
-                "{}, and then {}. Both values have a quorum{place}.",
+                "{}, and {}. Both values have a quorum{place}.",
                 voted(first, before),
                 voted(names.list(voted_by), vote)
             )
@@ -252,7 +252,7 @@ mod tests {
         let text = scenario.notes[12].text.clone();
         assert_eq!(
             scenario.filled_in(&text),
-            "A and B voted for “World” in 1.Q, and then B and C voted for “Hello” in 1.P. Both values have a quorum. \
+            "A and B voted for “World” in 1.Q, and B and C voted for “Hello” in 1.P. Both values have a quorum. \
              Broken rule: Proposers insist on their own value."
         );
         scenario
