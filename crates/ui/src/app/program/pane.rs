@@ -164,7 +164,9 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
 
     let is_typing = state.is_typing;
     let dispatch = dispatch.clone();
-    use_effect_with((is_typing, ByAddress(state.document.clone())), move |_| {
+    // Yew can skip the effects of several renderings. Unlike its text, the document's address then still shows an edit.
+    let edited = || ByAddress(state.document.clone());
+    use_effect_with((is_typing, edited()), move |_| {
         let timer = is_typing.then(|| {
             Timeout::new(PAUSE, move || {
                 dispatch.dispatch(Action::Code(CodeAction::Settle))
@@ -178,6 +180,7 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
     let versions = (
         state.opened,
         is_typing,
+        edited(),
         state.settled.clone(),
         state.before_edit.clone(),
     );
@@ -188,8 +191,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
         }
     });
     use_effect_with(
-        (state.opened, is_typing, page.problem()),
-        |(_, is_typing, problem)| {
+        (state.opened, edited(), is_typing, page.problem()),
+        |(_, _, is_typing, problem)| {
             if !is_typing {
                 let (line, message) = problem
                     .as_ref()
