@@ -372,6 +372,13 @@ impl Page {
         self.eval_with_callback(script).await
     }
 
+    /// Waits for two frames, by which the page has been told of any change in an element's size.
+    pub async fn wait_for_layout(&self) {
+        let script = "const done = arguments[arguments.length - 1];
+            requestAnimationFrame(() => requestAnimationFrame(() => done(null)))";
+        self.eval_with_callback(script).await
+    }
+
     /// Runs axe-core with these options, and returns one line per violation.
     async fn axe(&self, options: &str) -> Vec<String> {
         if !self.eval::<bool>("return 'axe' in window").await {

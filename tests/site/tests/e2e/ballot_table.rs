@@ -177,6 +177,7 @@ fn in_a_column_and_on_a_phone_the_table_takes_turns_with_a_stage_that_never_move
         for (width, height, axis, least) in [(680, 640, 0, 150), (390, 700, 1, 130)] {
             page.set_viewport(width, height).await;
             open_at_step(&page, "late-proposer", 1).await;
+            page.wait_for_layout().await;
             let boxes: Vec<[i32; 4]> = page.eval(BOXES).await;
             assert!(boxes[1][axis] - boxes[0][axis + 2] >= least, "{boxes:?}");
             for step in 2..=7 {

@@ -33,9 +33,8 @@ async fn assert_fits_sizes(page: &Page, sizes: impl Iterator<Item = (u32, u32)>)
             page.eval::<u32>("return innerWidth").await == width
         })
         .await;
-        // WebKit reports its new width before it updates the layout, so wait for two frames.
-        page.eval_async::<Option<()>>("await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return null")
-            .await;
+        // WebKit reports its new width before it updates the layout.
+        page.wait_for_layout().await;
         let wrong: Vec<String> = page.eval(LAYOUT_PROBLEMS).await;
         assert_eq!(wrong, [""; 0], "{width} by {height}");
     }
