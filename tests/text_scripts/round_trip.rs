@@ -151,6 +151,20 @@ fn a_run_that_continues_a_script_keeps_every_typed_line() {
 }
 
 #[test]
+fn a_typed_proposal_is_not_kept_if_the_run_proposes_another_value() {
+    for cluster in ["acceptors A", "protocol multi-paxos\nservers P A"] {
+        let script = format!("{cluster}\nP proposes x\nP prepare -> all\nP accept -> all");
+        let other = Scenario::parse(&script.replace("proposes x", "proposes y")).unwrap();
+        let mut run = Run::new(other.into()).unwrap();
+        run.set_authoring(Authoring::parse(&script).unwrap());
+        let run = run.completed();
+        let text = run.as_text().unwrap();
+        assert_same_as(&text, &run);
+        assert!(text.contains("\n# P proposes x\n"), "{text}");
+    }
+}
+
+#[test]
 fn a_lost_disk_becomes_a_broken_rule() {
     let script = "acceptors A\nP proposes x\nP prepare -> A";
     let mut run = Run::new(Scenario::parse(script).unwrap().into())

@@ -8,7 +8,7 @@ use crate::simulation::{Event, Fact, Nth, Setup, as_read};
 use super::super::lines::{is_wrapper, typed_lines};
 use super::super::rehearsal::Rehearsal;
 use super::super::script::Script;
-use super::super::statement::Statement;
+use super::super::statement::{Action, Statement};
 use super::super::words::is_comment;
 use super::Writer;
 use super::header::{declaration, settings};
@@ -125,6 +125,8 @@ impl<'a> Writer<'a> {
             .filter_map(|(index, event)| Some((index, essence(event)?)))
             .peekable();
         let ends = script.actions().map_while(|(line, action)| {
+            let next = events.peek().map(|(index, _)| *index);
+            (!self.proposes_another_value(next, action)).then_some(())?;
             let performance = trial.perform(line, action).ok()?;
             let mut wanted = performance.events.iter().filter_map(essence);
             wanted
@@ -137,6 +139,16 @@ impl<'a> Writer<'a> {
             )
         });
         Ok(ends.collect())
+    }
+
+    /// Returns whether the run proposes another value than this action at the event with this index. Their steps would
+    /// not show that, because they number values in the order of their first use.
+    fn proposes_another_value(&self, index: Option<usize>, action: &Action) -> bool {
+        let proposal = self.run.proposals.iter().find(|it| Some(it.0) == index);
+        match (action, proposal) {
+            (Action::Start { value, .. }, Some((_, _, own))) => value.as_deref() != Some(own),
+            _ => false,
+        }
     }
 
     /// Puts the notes and comments among these typed lines back beside their actions. Appends the rest as comments,
