@@ -118,7 +118,7 @@ fn ignored_retries(program: &Program, steps: &[Traced], start: usize) -> Option<
         (from..steps.len()).filter(|&index| matches!(steps[index].step.cause, Cause::Proposal(..)))
     };
     let late = Vec::from_iter(retries((start + steps.len()) / 2).map(|index| &steps[index]));
-    let (mut clauses, mut shown) = (Vec::new(), 0);
+    let (mut exits, mut shown) = (Vec::new(), 0);
     for last in program
         .ids()
         .filter_map(|id| late.iter().rfind(|it| it.process == id))
@@ -127,12 +127,15 @@ fn ignored_retries(program: &Program, steps: &[Traced], start: usize) -> Option<
             steps[index].process == last.process && steps[index].step.exit() == last.step.exit()
         };
         shown = shown.max(retries(start).find(is_alike)?);
-        clauses.extend(
-            last.step
-                .exit()
-                .map(|exit| format!("{} {exit}", program.name(last.process))),
-        );
+        exits.extend(last.step.exit().map(|it| (program.name(last.process), it)));
     }
+    let clauses = Vec::from_iter(exits.chunk_by(|one, next| one.1 == next.1).map(|alike| {
+        let names = list(&Vec::from_iter(alike.iter().map(|it| it.0)));
+        match alike {
+            [(_, exit)] => format!("{names} {exit}"),
+            _ => format!("each of {names} {}", alike[0].1),
+        }
+    }));
     let is_ignored = program.traits.takes_requests && late.iter().all(|it| !has_effect(it.step));
     let says = format!(
         "In the end, no retry makes `request` send anything: {}.",
@@ -296,7 +299,7 @@ fn describe_delivery(request: Option<&Traced>, last: &Step) -> String {
         Some(format!(" Before that, {} {}.", named(step), step.exit()?))
     });
     format!(
-        "There, {} {effect}.{}{}",
+        "At the receiver, {} {effect}.{}{}",
         named(last),
         exit(last),
         refusal.unwrap_or_default()
