@@ -131,6 +131,7 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
                 .await
         );
         wait_for_text(&page, ".status", "Agreement is violated").await;
+        page.button("Back").await;
         assert_eq!(text(&page, ".cm-line.calls").await, "  learn(value);");
         assert!(text(&page, ".cm-line.caused").await.contains("\"Vote\""));
         assert_eq!(page.axe_violations().await, [""; 0]);
@@ -406,6 +407,8 @@ fn phone_links_to_the_editor_and_shows_code_and_run_separately() {
             page.eval(is_roomy).await
         })
         .await;
+        page.click_button("Stage").await;
+        page.button("Partition").await;
     });
 }
 

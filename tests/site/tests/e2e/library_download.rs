@@ -49,7 +49,7 @@ const DUEL: &str = "1BGR1ZWwAAAAAAAYBCQIKCgQDAVABQQFMAAAAADIyAAAAAKABAQIFSGVsbG8
 #[test]
 fn the_editor_downloads_the_lessons_only_for_a_link_that_is_based_on_one() {
     browser_test(async |page| {
-        page.open("?code=paxos&scenario=duel").await;
+        let page = code_editor::open(page, "paxos&scenario=duel").await;
         let text = "return document.body.textContent";
         assert!(!page.eval::<String>(text).await.contains("Unknown scenario"));
         assert!(!fetched(&page).await.contains(&"lessons.json".into()));

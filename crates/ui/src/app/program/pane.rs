@@ -24,8 +24,17 @@ const PAUSE: u32 = 400;
 pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
     let tab = |name: &'static str, shows: bool| {
-        let onclick = on_code(dispatch, CodeAction::Show(shows));
-        html! { <button type="button" aria-pressed={(shows == is_shown).to_string()} {onclick}>{ name }</button> }
+        // A window that has these tabs shows the diagram in place of the stage.
+        let is_covered = !shows && page.embed.is_none() && page.shows_diagram();
+        let view = dispatch.clone();
+        let onclick = on_code(dispatch, CodeAction::Show(shows)).reform(move |event| {
+            if is_covered {
+                view.dispatch(Action::View(ViewAction::ShowDiagram(false)));
+            }
+            event
+        });
+        let is_pressed = shows == is_shown && !is_covered;
+        html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ name }</button> }
     };
     html! {
         <>
