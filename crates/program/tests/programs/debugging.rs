@@ -258,7 +258,7 @@ fn the_lines_that_ignore_a_retry_come_first() {
     let diagnosis = stalled(&source).diagnosis.unwrap();
     assert!(
         diagnosis.starts_with(
-            "In the end, no retry makes `request` send anything: each of A, B, C, D and E returns at line 71."
+            "In the end, no retry makes `request` send anything: each of A, B and C returns at line 71."
         ),
         "{diagnosis}"
     );
