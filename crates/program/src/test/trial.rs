@@ -80,7 +80,7 @@ impl Trial {
             (Property::Termination, TERMINATION_EVERY, 0),
             (Property::Progress, PROGRESS_EVERY, 1),
             // For a log, these runs have reigns, which leave the logs diverged.
-            (Property::Progress, 4 * PROGRESS_EVERY, 3),
+            (Property::Progress, 2 * PROGRESS_EVERY, 3),
         ];
         let liveness = turns
             .iter()
