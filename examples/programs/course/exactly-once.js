@@ -95,7 +95,7 @@ function fillSlot(slot, command) {
     "Where you call `apply`, keep a `Map` from each command’s `id` to its result. If the `id` is there, reply with that result instead."
   ],
   "checks": [
-    {"test": true, "proposals": 2, "crashes": 0, "seed": 4, "steps": 30000, "label": "Two commands"},
+    {"test": true, "proposals": 2, "crashes": 0, "steps": 30000, "label": "Two commands"},
     {"test": true, "property": "progress", "crashes": 4, "steps": 100000, "label": "Ten commands"}
   ],
   "passed": "No command runs twice. The checks lose no replies, so make sure yourself that a retry is answered. But every command costs two round trips. Does each one need its own phase 1?",
