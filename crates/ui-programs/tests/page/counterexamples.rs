@@ -6,7 +6,7 @@
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document};
-use paxos_ui::state::{Action, CompareAction, ManualDelivery, NarrateAction};
+use paxos_ui::state::{Action, CompareAction, ManualDelivery, NarrateAction, ViewAction};
 use paxos_view::view::description::Described as _;
 use paxos_view::view::diagram::{Diagram, Fate};
 use paxos_view::view::rails::ends_in_trunk;
@@ -31,6 +31,16 @@ fn caption(user: &User, heading: &str) -> String {
         .into_iter()
         .find(|it| it.starts_with(heading));
     found.unwrap_or_else(|| panic!("no {heading} in {:#?}", user.captions()))
+}
+
+#[test]
+fn only_the_stage_tab_closes_the_diagram() {
+    let mut user = paxos();
+    user.act(Action::View(ViewAction::ShowDiagram(true)));
+    user.code(CodeAction::Show(true));
+    assert!(user.page.shows_diagram());
+    user.code(CodeAction::Show(false));
+    assert!(!user.page.shows_diagram());
 }
 
 #[test]

@@ -24,16 +24,8 @@ const PAUSE: u32 = 400;
 pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
     let tab = |name: &'static str, shows: bool| {
-        // A window that has these tabs shows the diagram in place of the stage.
-        let is_covered = !shows && page.embed.is_none() && page.shows_diagram();
-        let view = dispatch.clone();
-        let onclick = on_code(dispatch, CodeAction::Show(shows)).reform(move |event| {
-            if is_covered {
-                view.dispatch(Action::View(ViewAction::ShowDiagram(false)));
-            }
-            event
-        });
-        let is_pressed = shows == is_shown && !is_covered;
+        let onclick = on_code(dispatch, CodeAction::Show(shows));
+        let is_pressed = shows == is_shown && (shows || !page.is_stage_replaced());
         html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ name }</button> }
     };
     html! {
