@@ -21,7 +21,7 @@ use crate::property::Property;
 
 /// One in this many runs tests termination.
 const TERMINATION_EVERY: u64 = 16;
-/// One in this many runs ends with a test of progress.
+/// One in this many runs ends with a test of progress, as does each run with reigns.
 const PROGRESS_EVERY: u64 = 4;
 /// One in this many runs tests the *steady state*, if the limits ask for that: an established leader must answer each
 /// command in one round trip.
@@ -74,19 +74,16 @@ impl Trial {
         }
         let mut world = World::start(program, seed, limits.agreement)?;
         let workload = Workload::draw(&world, limits, &mut random);
-        // Each entry has a property, a divisor and a remainder: a run tests the property if its number leaves that
-        // remainder. The remainders differ, so no run tests both.
-        let turns = [
-            (Property::Termination, TERMINATION_EVERY, 0),
-            (Property::Progress, PROGRESS_EVERY, 1),
-            // For a log, these runs have reigns, which leave the logs diverged.
-            (Property::Progress, 2 * PROGRESS_EVERY, 3),
-        ];
-        let liveness = turns
-            .iter()
-            .find(|(it, every, at)| limits.properties.contains(it) && number % every == *at);
-        // The maximum number of steps with faults. Termination is tested without any.
-        let longest = match liveness.map(|it| it.0) {
+        let liveness = match strategy {
+            // Reigns leave the logs diverged, which is when a protocol is likeliest to stall.
+            Strategy::Reigns => Some(Property::Progress),
+            _ if number % PROGRESS_EVERY == 1 => Some(Property::Progress),
+            _ if number.is_multiple_of(TERMINATION_EVERY) => Some(Property::Termination),
+            _ => None,
+        }
+        .filter(|property| limits.properties.contains(property));
+        // The maximum number of the nemesis's steps. Termination is tested without any.
+        let longest = match liveness {
             Some(Property::Termination) => 0,
             // Sometimes skip the faults, because a program can also be stuck from the start.
             Some(_) if random.percent(10) => 0,
@@ -109,7 +106,7 @@ impl Trial {
         };
         faults.activity.runs = 1;
         let calm = liveness.filter(|_| wants_calm && faults.finding.is_none() && played.is_some());
-        let calm = calm.map(|&(property, ..)| draw_calm(&world, property, &mut setting));
+        let calm = calm.map(|property| draw_calm(&world, property, &mut setting));
         let Some(calm) = calm.and_then(|calm| match sizes.counts_restarts {
             true => within_minority(calm, &world),
             false => Some(calm),
