@@ -180,16 +180,19 @@ fn request_of<'a>(steps: &'a [Traced], traced: &Traced) -> Option<&'a Traced<'a>
     Some(&steps[traced.sent_by?]).filter(|request| delivered(request.step).is_some())
 }
 
-/// Returns whether no earlier step runs the same handler, changes the same variables, sends as many messages and
-/// returns in the same line.
-pub fn is_new(earlier: &[Traced], Traced { step, .. }: &Traced) -> bool {
-    earlier.iter().all(|Traced { step: other, .. }| {
-        let [mine, theirs] = [step, other].map(|step| step.changes.iter().map(|(name, _)| name));
-        step.handler != other.handler
-            || step.messages.len() != other.messages.len()
-            || step.outcome.return_line != other.outcome.return_line
-            || mine.ne(theirs)
-    })
+/// Returns whether two steps run the same handler, change the same variables, send as many messages and return in the
+/// same line.
+fn act_alike(step: &Step, other: &Step) -> bool {
+    let [mine, theirs] = [step, other].map(|step| step.changes.iter().map(|(name, _)| name));
+    step.handler == other.handler
+        && step.messages.len() == other.messages.len()
+        && step.outcome.return_line == other.outcome.return_line
+        && mine.eq(theirs)
+}
+
+/// Returns whether no earlier step acts like this one.
+pub fn is_new(earlier: &[Traced], traced: &Traced) -> bool {
+    !earlier.iter().any(|it| act_alike(it.step, traced.step))
 }
 
 /// Returns a delivery of the newest kind of message that keeps arriving, or of a more usual answer to the same request.
@@ -238,8 +241,17 @@ fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Optio
     let settled = (start..settles_by).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });
+    // What the step does is reported as repeating, but a first delivery often changes more than the later ones.
+    let is_typical = |index: usize| {
+        (middle..steps.len()).any(|later| {
+            route(later) == route(index) && act_alike(steps[later].step, steps[index].step)
+        })
+    };
     (start..steps.len()).find(|&index| {
-        steps[index].sent_by >= settled && kinds[index] == kinds[usual] && recurs(index)
+        steps[index].sent_by >= settled
+            && kinds[index] == kinds[usual]
+            && recurs(index)
+            && is_typical(index)
     })
 }
 

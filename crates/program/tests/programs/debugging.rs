@@ -400,6 +400,20 @@ fn a_retry_that_returns_at_once_is_named() {
 }
 
 #[test]
+fn a_change_that_only_the_first_delivery_makes_is_not_said_to_repeat() {
+    let source = "const voters = new Set();
+        const propose = value => send(acceptors, 'Ask', value);
+        const receiveAsk = value => send(learners, 'Vote', value);
+        const receiveVote = value => { if (voters.add(sender).size === 3) learn(value); };";
+    let bounds = json!({"property": "progress", "proposers": 1});
+    let diagnosis = super::check(source, &bounds).unwrap().diagnosis.unwrap();
+    assert!(
+        diagnosis.contains("exchange repeats") && !diagnosis.contains("changes"),
+        "{diagnosis}"
+    );
+}
+
+#[test]
 fn elections_that_keep_failing_are_a_repeating_exchange() {
     let source = sample("../styles/poll-fixed.js").replace(">= log.length - 1", ">= log.length");
     assert_mentions(
