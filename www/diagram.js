@@ -174,7 +174,11 @@ class PaxosDiagram extends HTMLElement {
     event.stopPropagation();
     const parts = this.#drawn.map(({ part }) => part).sort((one, other) => one[1] - other[1]);
     const next = parts.find(([, from]) => from > this.#at);
-    if (event.key === 'ArrowRight' && next) this.#seek(next);
+    if (event.key === 'ArrowRight') {
+      if (next) this.#seek(next);
+      // A program's diagram has only the steps that have been played.
+      else window.dispatchEvent(new CustomEvent('paxos:diagram', { detail: { step: true } }));
+    }
     const latest = parts.filter(([, from]) => from <= this.#at).pop();
     if (event.key === 'ArrowLeft') this.#seek(latest, true);
   }

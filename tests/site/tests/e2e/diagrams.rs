@@ -2,6 +2,8 @@
 
 use site_tests::{Blog, Page, browser_test, key};
 
+use crate::code_editor;
+
 const SCRIPT: &str = "acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B";
 const CHART: &str = "document.querySelector('paxos-diagram')?.shadowRoot";
 
@@ -47,6 +49,25 @@ fn the_panel_starts_with_the_sequence_of_a_script_and_seeks() {
         })
         .await;
         assert_eq!(page.axe_violations().await, [""; 0]);
+    });
+}
+
+#[test]
+fn the_right_arrow_key_reaches_steps_that_a_program_has_not_played() {
+    browser_test(async |page| {
+        let page = code_editor::open(page, "one-acceptor").await;
+        page.click_button("Play it").await;
+        page.click_button("Pause").await;
+        wait_for(&page, CHART).await;
+        let focus = "document.querySelector('paxos-diagram').focus(); return null";
+        page.eval::<()>(focus).await;
+        page.wait_until("the violation", async |page| {
+            page.press_key(key::RIGHT).await;
+            code_editor::text(page, ".status")
+                .await
+                .contains("Agreement is violated")
+        })
+        .await;
     });
 }
 

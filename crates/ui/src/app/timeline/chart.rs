@@ -15,7 +15,7 @@ use crate::history::Run;
 use crate::scenario::View;
 use crate::simulation::Millis;
 
-/// The event with which the element asks for the run, or reports a click.
+/// The event with which the element asks for the run, or reports a click or a key.
 pub const CHART_EVENT: &str = "paxos:diagram";
 
 /// Returns the view that the URL or else the run's author has chosen.
@@ -37,9 +37,13 @@ pub fn chart(playback: &Playback, view: View) -> Html {
     }
 }
 
-/// Handles [`CHART_EVENT`]: seeks if its `detail` has a number of `events`, and otherwise fills that in with the run.
+/// Handles [`CHART_EVENT`]: takes a `step` or seeks to a number of `events` if its `detail` says so, and otherwise fills
+/// that in with the run.
 pub fn answer_chart(page: &Page, dispatch: &Dispatch, event: &Event) {
     let detail = event.unchecked_ref::<CustomEvent>().detail();
+    if get(&detail, "step").is_truthy() {
+        return dispatch.dispatch(Action::Time(TimeAction::Step));
+    }
     let Some(events) = number(&detail, "events").map(|it| it as usize) else {
         let (name, answer) = (PARTS.sharing.chart)(page.session.borrow().run(), &detail);
         return drop(Reflect::set(&detail, &name.into(), &answer.into()));
