@@ -11,7 +11,7 @@ pub(super) struct Row {
     pub label: &'static str,
     /// An explanation in a sentence or two.
     pub meaning: &'static str,
-    /// The line that it changes, such as `A5`, in `crates/view/src/view/text/pseudocode.rs`.
+    /// The line that it changes, such as `A5`, in `crates/view/src/view/protocols/single/steps.rs`.
     pub line: &'static str,
     /// Where the literature states the rule, and where real code has broken it.
     pub source: &'static str,
