@@ -34,6 +34,16 @@ fn caption(user: &User, heading: &str) -> String {
 }
 
 #[test]
+fn opening_the_diagram_leaves_the_code_tab() {
+    let mut user = paxos();
+    user.code(CodeAction::Show(true));
+    user.act(Action::View(ViewAction::ShowDiagram(false)));
+    assert!(user.page.editor.is_shown);
+    user.act(Action::View(ViewAction::ShowDiagram(true)));
+    assert!(!user.page.editor.is_shown);
+}
+
+#[test]
 fn only_the_stage_tab_closes_the_diagram() {
     let mut user = paxos();
     user.act(Action::View(ViewAction::ShowDiagram(true)));
