@@ -95,11 +95,16 @@ impl Page {
     /// Moves a lesson's slider to a step, counted from 1.
     pub async fn go_to_step(&self, step: usize) {
         self.record_action(format!("goes to step {step}"));
+        // Until a new lesson is rendered, the slider has the range of the previous one, and would clamp the value.
         let script = "const slider = document.querySelector('.steps input');
+            if (!slider || slider.max < arguments[0]) return false;
             slider.value = arguments[0];
             slider.dispatchEvent(new Event('input', { bubbles: true }));
-            return null";
-        self.eval_with::<()>(script, vec![step.into()]).await;
+            return true";
+        self.wait_until(&format!("there is a step {step}"), async |page| {
+            page.eval_with(script, vec![step.into()]).await
+        })
+        .await;
     }
 
     /// Selects the option at this zero-based position, and returns its text.

@@ -24,6 +24,9 @@ const POLL: Duration = Duration::from_millis(10);
 const MAX_POLLS: u32 = 1_000;
 /// The Python interpreter for which Debian installs the GTK bindings.
 const PYTHON: &str = "/usr/bin/python3";
+/// WebKit logs this for a `fetch` that fails because the page is being left. It is ignored: a real CORS failure also
+/// logs its cause.
+const ABORTED_FETCH: &str = "due to access control checks";
 
 /// One test's connection to WebKit: the WebDriver session, and the folder with the window's control socket and console
 /// file.
@@ -81,6 +84,7 @@ impl WebKit {
         Ok(new_text
             .lines()
             .filter(is_from_page)
+            .filter(|line| !line.contains(ABORTED_FETCH))
             .map(str::to_owned)
             .collect())
     }

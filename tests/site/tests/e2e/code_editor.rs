@@ -126,10 +126,11 @@ fn a_counterexample_plays_and_a_fix_passes_the_exercise() {
     browser_test(async |page| {
         let page = open(page, "one-acceptor").await;
         play_counterexample(&page).await;
-        assert!(
-            page.eval::<bool>("return document.activeElement.matches('.controls .primary')")
+        page.wait_until("the play button has the focus", async |page| {
+            page.eval("return document.activeElement.matches('.controls .primary')")
                 .await
-        );
+        })
+        .await;
         wait_for_text(&page, ".status", "Agreement is violated").await;
         page.button("Back").await;
         assert_eq!(text(&page, ".cm-line.calls").await, "  learn(value);");
