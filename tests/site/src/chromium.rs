@@ -11,6 +11,9 @@ use crate::driver::{Profile, connect, find_program, spawn_and_parse, supervised}
 use crate::engine::BrowserResult;
 use crate::pool::PooledBrowser;
 
+/// Chromium asks for the icon of a page so late that its test may have stopped the server. That failure is ignored.
+const LATE_ICON: &str = "/favicon.ico - Failed to load resource: net::ERR_CONNECTION_REFUSED";
+
 /// The flags for a headless browser without background network traffic.
 const FLAGS: [&str; 10] = [
     "--headless=new",
@@ -76,6 +79,7 @@ impl Chromium {
         let entries = entries.map_err(|error| error.to_string())?;
         let lines = entries
             .into_iter()
+            .filter(|entry| !entry.message.ends_with(LATE_ICON))
             .map(|entry| format!("{}: {}", entry.level, entry.message));
         Ok(lines.collect())
     }

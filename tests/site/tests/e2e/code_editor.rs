@@ -177,12 +177,8 @@ fn a_program_with_timers_is_tested_and_its_counterexample_plays() {
         wait_for_text(&page, ".result", "Two different values").await;
         play_counterexample(&page).await;
         edit(&page, Some("a.n - b.n"), "b.n - a.n").await;
-        wait_for_text(
-            &page,
-            ".result[data-verdict=tested]",
-            "No random run breaks it",
-        )
-        .await;
+        // The search that goes on after this verdict can take minutes. A native test covers its end.
+        wait_for_text(&page, ".result[data-verdict=tested]", "No random run").await;
     });
 }
 
