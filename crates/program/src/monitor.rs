@@ -7,6 +7,7 @@ use std::sync::Arc;
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::clients::{Answer, Linearizability, Operation, check_operations};
 use paxos_sim::protocol::multi::Request;
+use serde_json::Value;
 
 use crate::program::Program;
 use crate::property::Property;
@@ -38,6 +39,8 @@ pub struct Command {
     asked: u32,
     /// The logical time of the command's answer, and that answer.
     pub answered: Option<(u32, Answer)>,
+    /// The command's position in the order in which commands were first committed or replied to.
+    rank: Option<u32>,
 }
 
 impl Command {
@@ -75,6 +78,8 @@ pub struct Monitor {
     pub commands: BTreeMap<i64, Command>,
     /// A logical clock, which advances whenever a command starts or is answered.
     ticks: u32,
+    /// The number of commands that have a rank.
+    ranked: u32,
     /// Whether the latest linearizability check ran out of budget before reaching a verdict.
     pub is_order_unknown: bool,
     /// Whether `learn` has been called with a second argument, which suggests that the user meant `commit`.
@@ -92,8 +97,7 @@ pub struct Monitor {
 
 impl Monitor {
     pub fn propose(&mut self, value: &str) {
-        self.proposed
-            .insert(serde_json::Value::from(value).to_string());
+        self.proposed.insert(Value::from(value).to_string());
     }
 
     /// Records the start of a command, unless this is a retry.
@@ -105,7 +109,26 @@ impl Monitor {
             client,
             asked: self.ticks,
             answered: None,
+            rank: None,
         });
+    }
+
+    /// Records that a command has taken effect, unless it already has.
+    fn rank(&mut self, id: i64) {
+        if let Some(command) = self.commands.get_mut(&id).filter(|it| it.rank.is_none()) {
+            command.rank = Some(self.ranked);
+            self.ranked += 1;
+        }
+    }
+
+    /// Ranks the commands within a committed value, such as a log entry or a batch.
+    fn rank_within(&mut self, value: &Value) {
+        match (value, value["id"].as_i64()) {
+            (_, Some(id)) if value["op"].is_string() => self.rank(id),
+            (Value::Array(items), _) => items.iter().for_each(|it| self.rank_within(it)),
+            (Value::Object(fields), _) => fields.values().for_each(|it| self.rank_within(it)),
+            _ => {}
+        }
     }
 
     /// Records the answer to a command, unless it already has one.
@@ -174,9 +197,8 @@ impl Monitor {
                 asked: it.asked,
                 answered: it.answered,
                 place,
-                // Most commands take effect in the order of their answers, so suggest that order to the linearizability
-                // check.
-                rank: it.answered.map(|(at, _)| at),
+                // The check verifies this order in one pass, and searches for another only if it fails.
+                rank: it.rank,
             });
         operations.collect()
     }
@@ -208,6 +230,7 @@ impl Monitor {
             let Some((earlier, first)) = self.committed.get(key) else {
                 self.committed.insert(key.clone(), (process, value.clone()));
                 slot_of(key).inspect(|&it| self.slots.insert(it));
+                self.rank_within(&serde_json::from_str(&value.json).unwrap_or_default());
                 continue;
             };
             if !is_same_json(&first.json, &value.json) {
@@ -225,6 +248,7 @@ impl Monitor {
             }
         }
         for response in &outcome.replies {
+            self.rank(response.id);
             match self.commands.get(&response.id) {
                 Some(command) if command.client.is_none() => self.answer(*response),
                 // A client's command is answered only when the reply reaches the client.
@@ -309,6 +333,42 @@ pub fn describe_key(key: &str) -> String {
 
 /// Returns whether two texts are equal, or are JSON that differs only in the order of keys.
 fn is_same_json(one: &str, other: &str) -> bool {
-    let parse = |text| serde_json::from_str::<serde_json::Value>(text).ok();
+    let parse = |text| serde_json::from_str::<Value>(text).ok();
     one == other || parse(one).is_some_and(|value| Some(value) == parse(other))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// Forty additions have no reply, and a read sees every second one. A search would try their subsets.
+    fn verdict(sum: i64, entry: fn(Value) -> Value) -> Linearizability {
+        let mut monitor = Monitor::default();
+        let additions = (0..40).map(|id| format!("add x {}", 1_i64 << id));
+        for (id, text) in (0..).zip(additions.chain(["get x".into()])) {
+            let request = Request::parse(&text).unwrap();
+            monitor.ask(id, &text.into(), &request, None);
+        }
+        for id in (0..=40).step_by(2) {
+            monitor.rank_within(&entry(json!({"id": id, "op": "add"})));
+        }
+        monitor.answer(Response {
+            id: 40,
+            result: Some(sum),
+            has_result: true,
+        });
+        monitor.linearizability()
+    }
+
+    #[test]
+    fn the_order_of_commits_decides_what_a_search_cannot() {
+        let sum = 0x55_5555_5555;
+        assert_eq!(verdict(sum, |command| command), Linearizability::Holds);
+        let batch = |command| json!({"term": 1, "batch": [null, command]});
+        assert_eq!(verdict(sum, batch), Linearizability::Holds);
+        assert_eq!(verdict(sum, |_| Value::Null), Linearizability::Unknown);
+        assert_ne!(verdict(-1, |command| command), Linearizability::Holds);
+    }
 }
