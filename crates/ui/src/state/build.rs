@@ -42,6 +42,9 @@ pub trait Build: Runs + Editing + Lessons + ManualDelivery + Comparing {
         false
     }
 
+    /// Hides what a narrow window cannot show together with the diagram.
+    fn make_room_for_diagram(&mut self) {}
+
     /// Returns whether there is something to show: a run, or the reason that there is none.
     fn is_loaded(&self) -> bool {
         true

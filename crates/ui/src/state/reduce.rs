@@ -233,7 +233,10 @@ impl Page {
             {
                 self.panels.lesson_diagram = open
             }
-            ViewAction::ShowDiagram(open) => self.panels.diagram = open,
+            ViewAction::ShowDiagram(open) => {
+                self.panels.diagram = open;
+                self.make_room_for_diagram();
+            }
             ViewAction::ShowBallots(open) => {
                 self.show_ballots(open);
                 self.turn_to_ballots(open);

@@ -70,6 +70,10 @@ impl Build for Page {
         self.is_code_next(action)
     }
 
+    fn make_room_for_diagram(&mut self) {
+        self.editor.is_shown &= !self.is_stage_replaced();
+    }
+
     fn reduce_open(&mut self, action: OpenAction) {
         match action {
             OpenAction::Nothing(why) => self.unavailable = Some(why.into()),

@@ -12,7 +12,7 @@ use paxos_program::playground::Batch;
 use super::action::CodeAction;
 use super::loading::{Loaded, play_on};
 use super::queues::{Runner, Task};
-use crate::state::{Action, Build, HistoryAction, Page, ViewAction};
+use crate::state::{Action, Build, HistoryAction, Page};
 
 /// How many steps of a run's future are computed in the background, for the time slider and for exported files.
 const FORECAST_STEPS: u64 = 400;
@@ -54,10 +54,6 @@ impl Page {
                 .actions
                 .borrow_mut()
                 .retain(|action| !is_rewind(action));
-        }
-        // A narrow window has room for either the code or the diagram.
-        if self.embed.is_none() && matches!(action, Action::View(ViewAction::ShowDiagram(true))) {
-            self = self.changed(|page| page.editor.is_shown = false);
         }
         let is_next = runner.actions.borrow().iter().all(Action::is_by_clock);
         match action {
