@@ -128,7 +128,6 @@ impl Recovery {
                 .filter(move |id| down >> id.0 & 1 == 0);
             proposers.map(move |&proposer| Stall {
                 proposer,
-                down: program.ids().filter(|id| down >> id.0 & 1 == 1).collect(),
                 // The acceptors and learners that are up, and this proposer.
                 active: helpers & !down | 1 << proposer.0,
                 retries,

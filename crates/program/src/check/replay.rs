@@ -89,10 +89,8 @@ pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Ha
     let mut cause = None;
     if let Some(stall) = &found.stall {
         // Lose every message in flight, and crash the processes that take no part in the retries.
-        let crashes = program
-            .ids()
-            .filter(|id| !stall.is_active(*id))
-            .map(Act::Crash);
+        let down = Vec::from_iter(program.ids().filter(|id| !stall.is_active(*id)));
+        let crashes = down.iter().copied().map(Act::Crash);
         moves.extend([Act::DropAll].into_iter().chain(crashes).map(Move::from));
         let (retries, _) = stall.attempt(machine, &states)?;
         moves.extend(follow(machine, &mut states, &retries, &|id| {
@@ -100,7 +98,7 @@ pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Ha
         })?);
         cause = Some(format!(
             "{} Then {} cannot get a value learned alone, in any order of {} retries.",
-            describe_stall(&program, &stall.down),
+            describe_stall(&program, &down),
             program.name(stall.proposer),
             stall.retries
         ));

@@ -22,8 +22,6 @@ pub struct Violation {
 #[derive(Clone)]
 pub struct Stall {
     pub proposer: ProcessId,
-    /// The acceptors that are down.
-    pub down: Vec<ProcessId>,
     /// The processes that take steps, as a bit mask.
     pub active: u32,
     /// The number of times that the proposer may propose.

@@ -209,12 +209,21 @@ fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Optio
     let recurs = |index: usize| {
         (start..steps.len()).any(|other| other != index && route(other) == route(index))
     };
+    // Without timers, each retry is one attempt. A message that few attempts lead to says little about the stall.
+    let is_retry = |&index: &usize| matches!(steps[index].step.cause, Cause::Proposal(..));
+    let retries = Vec::from_iter((middle..steps.len()).filter(is_retry));
+    let is_rare = |index: usize| {
+        let attempts = retries.windows(2).map(|it| &kinds[it[0]..it[1]]);
+        let without = attempts.clone().filter(|it| !it.contains(&kinds[index]));
+        !program.traits.uses_timers && 2 * without.count() > attempts.count()
+    };
     let newest = (start..steps.len()).rfind(|&index| {
         let repeats =
             (middle..steps.len()).filter(|&other| kinds[other] == kinds[index] && recurs(other));
         kinds[index].is_some()
             && !kinds[start..index].contains(&kinds[index])
             && repeats.take(MIN_REPEATS).count() == MIN_REPEATS
+            && !is_rare(index)
     })?;
     let asked = |index: usize| request_of(steps, &steps[index]).and_then(kind_of);
     let answers = Vec::from_iter(

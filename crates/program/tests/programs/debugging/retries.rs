@@ -152,3 +152,24 @@ fn a_long_exchange_that_ends_is_not_a_stall() {
         assert_eq!(report.verdict, "passed", "{source}");
     }
 }
+
+/// An `Accept` that overtakes its `Prepare` is still accepted, but that is rare.
+#[test]
+fn a_message_that_few_retries_lead_to_is_not_the_diagnosis() {
+    let source = edited("paxos", "if (n >= promised) {", "if (n > promised) {");
+    for seed in 1..=3 {
+        let options = json!({"steps": 3_000, "property": "progress", "seed": seed});
+        let diagnosis = test(&source, &options).unwrap().diagnosis;
+        assert_mentions(diagnosis.as_deref(), &["At the receiver, `receiveAccept` "]);
+    }
+}
+
+#[test]
+fn the_cause_names_every_process_that_crashes() {
+    let source = "let vote = null;
+        const propose = value => send(acceptors[0], 'Ask', value);
+        const receiveAsk = value => send(learners, 'Vote', vote ??= value);
+        const receiveVote = value => learn(value);";
+    let report = check(source, &json!({"property": "progress"})).unwrap();
+    assert_mentions(report.cause.as_deref(), &["Q and A crash and stay down"]);
+}
