@@ -44,13 +44,14 @@ fn opening_the_diagram_leaves_the_code_tab() {
 }
 
 #[test]
-fn only_the_stage_tab_closes_the_diagram() {
+fn either_tab_closes_the_diagram() {
     let mut user = paxos();
-    user.act(Action::View(ViewAction::ShowDiagram(true)));
-    user.code(CodeAction::Show(true));
-    assert!(user.page.shows_diagram());
-    user.code(CodeAction::Show(false));
-    assert!(!user.page.shows_diagram());
+    for shows_code in [true, false] {
+        user.act(Action::View(ViewAction::ShowDiagram(true)));
+        assert!(user.page.shows_diagram());
+        user.code(CodeAction::Show(shows_code));
+        assert!(!user.page.shows_diagram());
+    }
 }
 
 #[test]

@@ -269,9 +269,7 @@ impl Page {
             CodeAction::Pair(action) => self.load_pair(action),
             CodeAction::Show(is_shown) => {
                 editor.is_shown = is_shown;
-                if !is_shown && self.is_stage_replaced() {
-                    self.panels.diagram = false;
-                }
+                self.panels.diagram &= !self.is_stage_replaced();
             }
             CodeAction::Request(request) => {
                 editor.is_shown |= matches!(request, Request::Reveal(_));
