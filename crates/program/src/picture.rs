@@ -13,6 +13,7 @@ use std::rc::Rc;
 
 use paxos_sim::base::{Ballot, Phrase, ProcessId, Roles, phrase, shorten};
 use paxos_sim::protocol::Protocol as _;
+use paxos_sim::protocol::multi::Request;
 use paxos_sim::simulation::{Cluster, Command, Envelope, Names, Nth, Process, Selector, Setup};
 use paxos_view::view::cards::ExtraRows;
 use paxos_view::view::description::{Described, Moment, Placement, Tabulator, power_switch};
@@ -34,7 +35,7 @@ use crate::monitor::{Monitor, describe_key};
 use crate::property::Property;
 use crate::protocol::{Cause, Exchange, Message, Programmed, Step, describe_ticks};
 use crate::reply::Variable;
-use crate::words::MAX_SHOWN;
+use crate::words::{MAX_SHOWN, without_number};
 pub use clients::Clients;
 pub use console::{console, startup_output};
 pub use ring::reaches_majority;
@@ -348,7 +349,11 @@ impl Described for Programmed {
 
     fn gist(names: &Names<Self>, id: ProcessId, step: &Rc<Step>) -> Option<Gist> {
         let cause = match &step.cause {
-            Cause::Proposal(_, value) => Some(format!("proposes {}", shorten(value, MAX_SHOWN))),
+            Cause::Proposal(_, text) => {
+                // The suffix of a repeated command would look like the id that its reply names.
+                let value = Request::parse(text).map_or(&**text, |_| without_number(text));
+                Some(format!("proposes {}", shorten(value, MAX_SHOWN)))
+            }
             Cause::Timer if step.messages.iter().any(|it| !it.1.is_quiet) => {
                 Some("times out".into())
             }

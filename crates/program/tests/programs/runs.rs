@@ -290,3 +290,17 @@ fn a_learner_shows_a_contradicted_value_but_not_a_repeated_one() {
     assert!(figure(["u", "v"]).contains("&gt;u, v\\u003c"));
     assert!(!figure(["u", "u"]).contains("&gt;u, u\\u003c"));
 }
+
+#[test]
+fn a_diagram_omits_the_suffix_of_a_repeated_command() {
+    let file = json!({
+        "version": 1,
+        "program": "function request(command) { reply(command, null); }",
+        "processes": [{"id": "A", "roles": ["proposer", "acceptor", "learner"]}],
+        "script": [{"at": 0, "do": "propose", "process": "A", "value": "get x #10"}],
+    });
+    let mut run = playback(&file.to_string()).unwrap();
+    run.finish().unwrap();
+    let diagram = run.export("text").unwrap().text;
+    assert!(diagram.contains("A proposes get x, replies"), "{diagram}");
+}
