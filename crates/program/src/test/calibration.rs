@@ -16,8 +16,8 @@ use crate::property::Property;
 pub struct Calibration {
     pub tempo: Tempo,
     pub sizes: Sizes,
-    /// The run without faults, if it decides nothing.
-    pub stall: Option<Finding>,
+    /// The run without faults, if it violates a property.
+    pub finding: Option<Finding>,
 }
 
 /// A run without faults that decides nothing. A search reports it at once, and goes on to look for a safety violation.
@@ -46,14 +46,14 @@ impl Calibration {
         };
         sizes.counts_restarts =
             program.traits.takes_requests && limits.crashes > 0 && needs_peers(&sizes.usual, tempo);
-        let stall = match Calm::without_faults(&sizes.usual, limits, tempo) {
-            Some(calm) => Finding::of_stall(&sizes.usual, calm, limits)?,
+        let finding = match Calm::without_faults(&sizes.usual, limits, tempo) {
+            Some(calm) => Finding::of_calm(&sizes.usual, calm, limits)?,
             None => None,
         };
         Ok(Self {
             tempo,
             sizes,
-            stall,
+            finding,
         })
     }
 }

@@ -231,14 +231,12 @@ impl Calm {
 
     /// Describes how the calm has stalled, if it tests progress. `has_faults` says that steps or crashes precede it.
     pub fn stall(&self, program: &Program, has_faults: bool) -> Option<String> {
-        let (seconds, asked) = (
-            count(
-                self.patience().div_ceil(1_000),
-                "virtual second",
-                "virtual seconds",
-            ),
-            program.name(self.asked[0]),
-        );
+        let (patience, asked) = (self.patience(), program.name(self.asked[0]));
+        let time = if patience.is_multiple_of(1_000) {
+            count(patience / 1_000, "virtual second", "virtual seconds")
+        } else {
+            count(patience, "virtual millisecond", "virtual milliseconds")
+        };
         let fails = match self.proposing {
             Proposing::Steady => {
                 return Some(format!(
@@ -249,11 +247,11 @@ impl Calm {
                 format!("{asked} is left to retry by itself, and no value is learned.")
             }
             Proposing::Usual if program.traits.takes_requests => format!(
-                "a client keeps sending “{}” to each server, and has no reply after {seconds}.",
+                "a client keeps sending “{}” to each server, and has no reply after {time}.",
                 without_number(&self.value)
             ),
             Proposing::Usual => {
-                format!("{asked} keeps retrying alone, and no value is learned in {seconds}.")
+                format!("{asked} keeps retrying alone, and no value is learned in {time}.")
             }
         };
         (self.property == Property::Progress).then(|| {

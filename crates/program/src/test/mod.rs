@@ -204,9 +204,10 @@ impl Test {
             && self.is_searching()
             && let Calibration {
                 sizes,
-                stall: Some(stall),
+                finding: Some(stall),
                 ..
             } = self.calibration()?
+            && stall.property.is_liveness()
         {
             let stall = self.replay(stall, &sizes.usual)?;
             let Counterexample {
@@ -279,19 +280,19 @@ impl Test {
         let Calibration {
             tempo,
             sizes,
-            stall,
+            finding,
         } = self.calibration()?;
-        let stall = stall
+        let known = finding
             .as_ref()
-            .filter(|stall| self.limits.properties.contains(&stall.property));
+            .filter(|it| self.limits.properties.contains(&it.property));
         let mut trial = Trial::run(
             sizes,
             *tempo,
             &self.limits,
             number,
-            tests_liveness && stall.is_none(),
+            tests_liveness && known.is_none(),
         )?;
-        trial.calm.finding = stall.cloned().or(trial.calm.finding);
+        trial.calm.finding = known.cloned().or(trial.calm.finding);
         // This covers the engine's earlier runs too. They have lower numbers, so the sum is the same on any thread.
         trial.gaps.unreached = Some(self.program.ask(r#"["unreached",false]"#, 1)?.unreached);
         Ok(trial)

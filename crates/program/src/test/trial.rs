@@ -258,15 +258,14 @@ fn draw_calm(world: &World, property: Property, setting: &mut Setting) -> Calm {
 }
 
 impl Finding {
-    /// Plays a run that is only a calm, and returns it if it stalls.
-    pub fn of_stall(
+    /// Plays a run that is only a calm, and returns it if it violates a property.
+    pub fn of_calm(
         program: &Program,
         calm: Calm,
         limits: &Limits,
     ) -> Result<Option<Self>, ProgramError> {
         let world = World::start(program, 0, limits.agreement)?;
-        let finding = Part::of_calm(world, calm, limits, 0)?.finding;
-        Ok(finding.filter(|finding| finding.calm.is_some()))
+        Ok(Part::of_calm(world, calm, limits, 0)?.finding)
     }
 
     fn of_safety(world: &World, limits: &Limits, seed: u64) -> Option<Self> {

@@ -173,3 +173,25 @@ fn the_cause_names_every_process_that_crashes() {
     let report = check(source, &json!({"property": "progress"})).unwrap();
     assert_mentions(report.cause.as_deref(), &["Q and A crash and stay down"]);
 }
+
+/// The only random run of this budget ends long before the failure.
+#[test]
+fn a_failure_in_the_run_without_faults_is_reported() {
+    for (failure, property) in [
+        ("if (Date.now() > 15000) null.x", "exception"),
+        ("assert(Date.now() <= 15000)", "assertion"),
+    ] {
+        let source = format!(
+            "function request(command) {{ {failure}; if (command.id < 0) reply(command, 1); }}"
+        );
+        let report = test(&source, &json!({"steps": 1})).unwrap();
+        assert_eq!((report.verdict, report.property), ("violated", property));
+    }
+}
+
+#[test]
+fn a_patience_of_less_than_a_second_is_not_rounded() {
+    let source = "function request(command) { if (command.id < 0) reply(command, 1); }";
+    let report = test(source, &json!({"steps": 100, "patience": 60})).unwrap();
+    assert_mentions(report.cause.as_deref(), &["after 60 virtual milliseconds"]);
+}
