@@ -167,7 +167,12 @@ impl Step {
                     .iter()
                     .filter(is_changed)
                     .flat_map(|it| it.rows());
-                rows.map(|it| (it.name.clone(), it.text.clone(), None))
+                let is_removed = |(name, _): &&(String, String)| {
+                    self.outcome.variables.iter().all(|it| it.name != *name)
+                };
+                rows.map(|it| (it.name.clone(), it.text.clone()))
+                    .chain(self.changes.iter().filter(is_removed).cloned())
+                    .map(|(name, text)| (name, text, None))
                     .collect()
             }
             _ => self.outcome.trail.paths.clone(),

@@ -304,3 +304,15 @@ fn a_diagram_omits_the_suffix_of_a_repeated_command() {
     let diagram = run.export("text").unwrap().text;
     assert!(diagram.contains("A proposes get x, replies"), "{diagram}");
 }
+
+#[test]
+fn a_restart_shows_the_fields_that_it_removes() {
+    let source = "const store = {};
+        function propose(value) {
+          assert(!disk.hasStored || store.x);
+          store.x = disk.hasStored = true;
+        }";
+    let report = super::test(source, &json!({"steps": 2_000, "property": "assertion"})).unwrap();
+    let trace = json!(report.trace).to_string();
+    assert!(trace.contains("store.x = undefined"), "{trace}");
+}
