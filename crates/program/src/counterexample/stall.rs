@@ -3,9 +3,10 @@
 //!
 //! 1. a slot that stays open below a committed one;
 //! 2. the slot of a command that is committed, but not answered;
-//! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request,
-//!    after the lines in which the servers ignore a client's retries;
+//! 3. of the kinds of message that keep arriving, the one that appeared last, or a more usual answer to its request;
 //! 4. the kinds of message after which nothing is ever sent or decided.
+//!
+//! The last two follow the lines in which the servers ignore a client's retries.
 
 use super::traced::Traced;
 use crate::live::command_id;
@@ -43,7 +44,12 @@ pub fn diagnose(program: &Program, steps: &[Traced], start: usize) -> Diagnosis 
         Some(index) => vec![describe_exchange(program, steps, index)],
         None => silent_handlers(program, &steps[start..]),
     };
-    let ignored = ignored_retries(program, steps, start).filter(|_| repeated.is_some());
+    // If no retry ever sends anything, the silent handlers already include `request`.
+    let has_acted = steps[start..]
+        .iter()
+        .any(|it| matches!(it.step.cause, Cause::Proposal(..)) && !it.step.outcome.is_silent());
+    let ignored =
+        ignored_retries(program, steps, start).filter(|_| repeated.is_some() || has_acted);
     sentences.splice(..0, ignored.iter().map(|it| it.0.clone()));
     sentences.extend(never_ran(program, steps).filter(|_| start == 0));
     let last_delivery = || {

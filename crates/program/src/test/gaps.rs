@@ -52,6 +52,7 @@ pub fn why_unexercised(
         Property::Linearizability if !traits.uses_reply => {
             "no client was answered: the program never calls `reply`"
         }
+        Property::Linearizability if activity.replies == 0 => "no client was answered",
         Property::Linearizability if activity.results == 0 => {
             "no reply had a number or `null` as its result"
         }

@@ -195,3 +195,21 @@ fn a_patience_of_less_than_a_second_is_not_rounded() {
     let report = test(source, &json!({"steps": 100, "patience": 60})).unwrap();
     assert_mentions(report.cause.as_deref(), &["after 60 virtual milliseconds"]);
 }
+
+#[test]
+fn retries_that_are_ignored_after_the_first_name_their_return() {
+    let source = "let isBusy = false;
+        function request(command) {
+          if (isBusy) return;
+          isBusy = true;
+          send(servers, 'Ask', command);
+        }
+        function receiveAsk(command) { if (command.id < 0) reply(command, 1); }";
+    let report = test(source, &json!({"steps": 100})).unwrap();
+    assert_mentions(
+        report.diagnosis.as_deref(),
+        &["no retry makes `request` send anything", "at line 3"],
+    );
+    let gaps = report.about.gaps.join(" ");
+    assert_mentions(Some(&gaps), &["because no client was answered."]);
+}
