@@ -86,6 +86,17 @@ fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
 }
 
 #[test]
+fn chaos_is_off_after_undo_returns_to_manual_delivery() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Servers));
+    user.act(Action::Delivery(DeliveryAction::Timed));
+    user.act(Action::Cluster(ClusterAction::SetChaos(true)));
+    assert!(user.page.has_chaos(&user.run()));
+    user.undo();
+    assert!(user.page.is_manual() && !user.page.has_chaos(&user.run()));
+}
+
+#[test]
 fn a_front_page_click_on_a_missing_process_keeps_the_session_readable() {
     let mut user = User::open("");
     user.page = Rc::new(Page::demo(&[], 0, || false));

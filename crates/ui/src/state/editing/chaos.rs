@@ -32,10 +32,10 @@ impl Page {
         self.profile().palette.len() < 3 || self.embed.is_some()
     }
 
-    /// Returns whether chaos is on in this run.
+    /// Returns whether chaos is on in this run. Undo can return a run to manual delivery, which has no chaos.
     #[inline(always)]
     pub fn has_chaos(&self, run: &Run) -> bool {
-        has_tools() && self.sandbox.chaos == Some(run.id())
+        has_tools() && self.sandbox.chaos == Some(run.id()) && !run.cluster().is_in_hand()
     }
 
     /// Returns when the next fault is due, if that is before the next event. Returns `None` while the recorded past is
