@@ -275,7 +275,7 @@ fn who_has_learned(cluster: &Cluster, look: &Look, value: Value) -> Html {
         return t!("This cluster has no learner.").into();
     }
     if knowing.is_empty() {
-        return t!("No learner has heard enough votes.").into();
+        return t!("No learner knows it.").into();
     }
     let count = knowing.len();
     let learners = look.names.list(&knowing.into_iter().collect());
