@@ -38,6 +38,16 @@ fn visit_manual(user: &mut User) {
 }
 
 #[test]
+fn undo_withdraws_the_announcement_of_manual_delivery() {
+    let mut user = with_crash("duel", 150);
+    user.act(ON);
+    assert!(!user.page.feedback.live_region.is_empty());
+    user.undo();
+    assert!(!user.page.is_manual());
+    assert_eq!(&*user.page.feedback.live_region, "");
+}
+
+#[test]
 fn pressing_twice_changes_nothing() {
     for id in ["duel", "live-cluster"] {
         let mut user = with_crash(id, 150);

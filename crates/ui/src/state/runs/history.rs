@@ -299,6 +299,8 @@ impl Page {
             }
         };
         self.on_run_switched();
+        // The last announcement may describe the edit that was just reversed.
+        self.feedback.live_region = "".into();
         Some(UndoStep::new(what, back, self.session.borrow().run()))
     }
 
