@@ -40,6 +40,11 @@ fn usage_errors_name_the_argument_in_one_line() {
             "unexpected argument for option '--json': \"1\"",
         ),
         ("run hello --seed", "missing argument for option '--seed'"),
+        (
+            "man nonsense",
+            "unknown value \"nonsense\"; use one of command-line, programs, text-scripts, scenario-format, \
+             model-checker, conform, exports, limits",
+        ),
         ("conform", "no trace given; see `paxos conform --help`"),
         ("completions", "no shell given; use bash, zsh or fish"),
     ] {

@@ -20,7 +20,13 @@ pub fn describe(error: &Error, mut paxos: Command, first: Option<&OsString>) -> 
     let help = format!("`paxos {} --help`", command.get_name());
     match error.kind() {
         ErrorKind::ValueValidation => context(ContextKind::Custom),
-        ErrorKind::InvalidValue => format!("missing argument for option '{option}'"),
+        ErrorKind::InvalidValue => match context(ContextKind::InvalidValue).as_str() {
+            "" => format!("missing argument for option '{option}'"),
+            value => format!(
+                "unknown value {value:?}; use one of {}",
+                context(ContextKind::ValidValue)
+            ),
+        },
         ErrorKind::TooManyValues => {
             let value = context(ContextKind::InvalidValue);
             format!("unexpected argument for option '{option}': {value:?}")
