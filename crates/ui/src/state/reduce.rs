@@ -87,7 +87,7 @@ impl Page {
         if page.stage.selected.is_none() && page.stage.tool == Tool::Drag {
             page.resume();
         }
-        page.announce(before, by_clock);
+        page.announce(before, &self.feedback.live_region, by_clock);
         page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page.into()

@@ -122,3 +122,21 @@ fn back_shows_only_the_note_that_it_leads_to() {
         }
     }
 }
+
+#[test]
+fn back_and_another_scenario_withdraw_the_last_announcement() {
+    let leaving: [fn(&mut User); 2] = [
+        |user| user.act(Action::Lesson(LessonAction::Back)),
+        |user| user.open_scenario("duel"),
+    ];
+    for leave in leaving {
+        let mut user = User::open("");
+        user.open_scenario("hello");
+        user.act(Action::Lesson(LessonAction::GoTo(6)));
+        let obsolete = user.page.feedback.live_region.clone();
+        assert_ne!(&*obsolete, "");
+        leave(&mut user);
+        user.wait(100);
+        assert_ne!(user.page.feedback.live_region, obsolete);
+    }
+}

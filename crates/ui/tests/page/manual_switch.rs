@@ -4,7 +4,7 @@ use paxos_scenario::history::Run;
 use paxos_scenario::scenario::{Played, Scenario};
 use paxos_sim::protocol::Mutation;
 use paxos_sim::simulation::{Chance, Command, Millis, NetworkChange, Roles};
-use paxos_ui::state::{Action, ClusterAction, DeliveryAction, Mode, TimeAction};
+use paxos_ui::state::{Action, ClusterAction, DeliveryAction, HistoryAction, Mode, TimeAction};
 use paxos_view::view::log_status::leader;
 
 use crate::user::User;
@@ -38,13 +38,21 @@ fn visit_manual(user: &mut User) {
 }
 
 #[test]
-fn undo_withdraws_the_announcement_of_manual_delivery() {
+fn undo_and_redo_of_manual_delivery_are_announced() {
     let mut user = with_crash("duel", 150);
     user.act(ON);
-    assert!(!user.page.feedback.live_region.is_empty());
     user.undo();
     assert!(!user.page.is_manual());
-    assert_eq!(&*user.page.feedback.live_region, "");
+    assert_eq!(
+        &*user.page.feedback.live_region,
+        "Undo: Manual delivery is on"
+    );
+    user.act(Action::History(HistoryAction::Redo));
+    assert!(user.page.is_manual());
+    assert_eq!(
+        &*user.page.feedback.live_region,
+        "Redo: Manual delivery is on"
+    );
 }
 
 #[test]

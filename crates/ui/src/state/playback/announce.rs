@@ -3,6 +3,8 @@
 //! A *note* is a text attached to a moment of a run. Screen readers read a shown note anyway, so it is not repeated
 //! here.
 
+use std::rc::Rc;
+
 use crate::Active;
 use crate::base::i18n::{add_sentence, full_stop};
 use crate::base::tp;
@@ -58,14 +60,23 @@ impl Page {
     }
 
     /// Announces the events since `before`, or the new position after a seek. During playback, announces only important
-    /// events. `by_clock` says that the action came from the clock, not from the user.
-    pub(in crate::state) fn announce(&mut self, before: Moment, by_clock: bool) {
+    /// events. `by_clock` says that the action came from the clock, not from the user. `previous` is what the live region
+    /// held before the action.
+    pub(in crate::state) fn announce(
+        &mut self,
+        before: Moment,
+        previous: &Rc<str>,
+        by_clock: bool,
+    ) {
         let now = self.moment();
-        if now == before || now.run != before.run {
+        if now == before {
             return;
         }
-        // Announce nothing while rewinding, which produces no events. The note that it leads to is read out anyway.
-        if by_clock && self.time.latest_mode.get() == Mode::Rewinding {
+        // Neither switching runs nor rewinding produces events, but both make the previous announcement obsolete.
+        if now.run != before.run || (by_clock && self.time.latest_mode.get() == Mode::Rewinding) {
+            if Rc::ptr_eq(&self.feedback.live_region, previous) {
+                self.feedback.live_region = "".into();
+            }
             return;
         }
         // If the user has pressed Next and playback has reached the next note, announce the events since the previous

@@ -35,10 +35,23 @@ impl Page {
         }
     }
 
+    /// Tells screen readers which edit Undo or Redo is about to apply, if there is one.
+    fn announce_edit(&mut self, label: &str, edit: Option<String>) {
+        if let Some(text) = edit {
+            self.feedback.live_region = t!("{label}: {text}").into();
+        }
+    }
+
     pub(in crate::state) fn reduce_history(&mut self, action: HistoryAction) {
         match action {
-            HistoryAction::Undo => self.undo(),
-            HistoryAction::Redo => self.redo(),
+            HistoryAction::Undo => {
+                self.announce_edit(t!("Undo"), self.undoable());
+                self.undo();
+            }
+            HistoryAction::Redo => {
+                self.announce_edit(t!("Redo"), self.redoable());
+                self.redo();
+            }
             HistoryAction::ShowBranch(branch) => self.seek_with(|run| {
                 // Do nothing if the branch has been deleted in the meantime.
                 let _ = run.switch(branch);
@@ -299,8 +312,6 @@ impl Page {
             }
         };
         self.on_run_switched();
-        // The last announcement may describe the edit that was just reversed.
-        self.feedback.live_region = "".into();
         Some(UndoStep::new(what, back, self.session.borrow().run()))
     }
 
