@@ -41,9 +41,9 @@ fn usage_errors_name_the_argument_in_one_line() {
         ),
         ("run hello --seed", "missing argument for option '--seed'"),
         (
-            "man nonsense",
-            "unknown value \"nonsense\"; use one of command-line, programs, text-scripts, scenario-format, \
-             model-checker, conform, exports, limits",
+            "man program",
+            "the page is \"program\", but must be one of command-line, programs, text-scripts, scenario-format, \
+             model-checker, conform, exports, limits; did you mean programs?",
         ),
         ("conform", "no trace given; see `paxos conform --help`"),
         ("completions", "no shell given; use bash, zsh or fish"),

@@ -122,7 +122,7 @@ pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
         Command::Scenarios(request) => scenarios::command(request),
         Command::Schema(_) => print_file(schema::SCHEMA),
         Command::Completions(request) => print_file(&completions::script(request, definition())),
-        Command::Man(request) => match request.manual_page() {
+        Command::Man(request) => match request.page {
             Some(text) => print_file(text),
             None => print_file(&man::page(&definition())),
         },

@@ -3,7 +3,10 @@
 use clap::builder::StyledStr;
 use clap::{Args, Command};
 use clap_mangen::Man;
+use paxos_playground::scenario::suggest::hint;
 use roff::{Roff, bold, roman};
+
+use super::options::Parser;
 
 const USAGE: &str = "paxos man [page]
        paxos man | man -l -
@@ -18,11 +21,11 @@ const ENVIRONMENT: &str =
 #[command(
     before_help = "Print the man page, which combines the help of every command, or a page of the manual."
 )]
-#[command(override_usage = USAGE)]
+#[command(override_usage = USAGE, after_help = format!("Pages:\n  {}", page_names().join(", ")))]
 pub struct Request {
     /// a page of the manual to print instead, as Markdown
-    #[arg(value_name = "page", value_parser = MANUAL.map(|(name, _)| name))]
-    page: Option<String>,
+    #[arg(value_name = "page", value_parser = Parser::new(manual_page).offering(page_names()))]
+    pub page: Option<&'static str>,
 }
 
 /// The pages of the manual that are about the command.
@@ -49,14 +52,16 @@ const MANUAL: [(&str, &str); 8] = [
     ("limits", include_str!("../../../docs/limits.md")),
 ];
 
-impl Request {
-    /// Returns the page of the manual that the user has named.
-    pub fn manual_page(&self) -> Option<&'static str> {
-        let (_, text) = MANUAL
-            .iter()
-            .find(|(name, _)| self.page.as_deref() == Some(name))?;
-        Some(text)
-    }
+fn page_names() -> [&'static str; MANUAL.len()] {
+    MANUAL.map(|(name, _)| name)
+}
+
+fn manual_page(_: &str, name: &str) -> Result<&'static str, String> {
+    let page = MANUAL.iter().find(|page| page.0 == name);
+    page.map(|page| page.1).ok_or_else(|| {
+        let (names, hint) = (page_names().join(", "), hint(name, page_names()));
+        format!("the page is {name:?}, but must be one of {names}{hint}")
+    })
 }
 
 /// Renders one page with a section for each command.

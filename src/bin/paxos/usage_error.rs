@@ -20,13 +20,7 @@ pub fn describe(error: &Error, mut paxos: Command, first: Option<&OsString>) -> 
     let help = format!("`paxos {} --help`", command.get_name());
     match error.kind() {
         ErrorKind::ValueValidation => context(ContextKind::Custom),
-        ErrorKind::InvalidValue => match context(ContextKind::InvalidValue).as_str() {
-            "" => format!("missing argument for option '{option}'"),
-            value => format!(
-                "unknown value {value:?}; use one of {}",
-                context(ContextKind::ValidValue)
-            ),
-        },
+        ErrorKind::InvalidValue => format!("missing argument for option '{option}'"),
         ErrorKind::TooManyValues => {
             let value = context(ContextKind::InvalidValue);
             format!("unexpected argument for option '{option}': {value:?}")
