@@ -93,7 +93,9 @@ impl Verdict {
             })
             .filter(|_| property != Property::Progress)
         {
-            cause += &format!(" Before that, {process} restarts and keeps only what is on `disk`.");
+            cause += &format!(
+                " Before that, {process} restarts: the file runs again, and only `disk` can survive."
+            );
             cause += if is_exercise || program.uses_disk() {
                 ""
             } else {
