@@ -79,6 +79,25 @@ fn a_short_phone_shows_all_five_logs_of_figure_8_above_its_notes() {
 }
 
 #[test]
+fn back_stays_in_place_at_the_last_note() {
+    browser_test(async |page| {
+        page.set_viewport(390, 844).await;
+        let page = open(page, "figure-8").await;
+        page.button("Back").await;
+        page.wait_for_layout().await;
+        let back = page.center_of(".walk .previous").await;
+        seek(&page, 1.0).await;
+        page.wait_until("the last note is shown", async |page| {
+            page.eval("return document.querySelector('.walk .previous:last-child') !== null")
+                .await
+        })
+        .await;
+        let moved = page.center_of(".walk .previous").await.x - back.x;
+        assert!(moved.abs() < 1.0, "Back has moved by {moved} px");
+    });
+}
+
+#[test]
 fn a_button_scrolls_back_to_a_famous_bug() {
     browser_test(async |page| {
         let page = open(page, "vote-not-on-disk").await;

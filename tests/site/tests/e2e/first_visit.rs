@@ -55,6 +55,19 @@ fn typing_goes_to_the_selected_proposer_and_to_the_name_field() {
 }
 
 #[test]
+fn the_status_says_whether_a_learner_knows_the_chosen_value() {
+    browser_test(async |page| {
+        page.open_front_page().await;
+        page.click_button("Let me build").await;
+        page.propose("P", "tea").await;
+        wait_for_text(&page, ".status", "L has learned it.").await;
+        page.select_process("L").await;
+        page.click_button("Crash L").await;
+        wait_for_text(&page, ".status", "No learner knows it.").await;
+    });
+}
+
+#[test]
 fn a_delayed_message_is_marked_and_described() {
     browser_test(async |page| {
         page.open("?scenario=hello").await;
