@@ -38,6 +38,16 @@ fn visit_manual(user: &mut User) {
 }
 
 #[test]
+fn undo_and_redo_of_a_crash_are_announced() {
+    let mut user = with_crash("duel", 150);
+    let crash = user.page.undoable().unwrap();
+    user.undo();
+    assert_eq!(*user.page.feedback.live_region, format!("Undo: {crash}"));
+    user.act(Action::History(HistoryAction::Redo));
+    assert_eq!(*user.page.feedback.live_region, format!("Redo: {crash}"));
+}
+
+#[test]
 fn undo_and_redo_of_manual_delivery_are_announced() {
     let mut user = with_crash("duel", 150);
     user.act(ON);

@@ -69,14 +69,13 @@ impl Page {
         by_clock: bool,
     ) {
         let now = self.moment();
-        if now == before {
+        // An action's own announcement, such as that of Undo, says more than the position that it leads to.
+        if now == before || !Rc::ptr_eq(&self.feedback.live_region, previous) {
             return;
         }
         // Neither switching runs nor rewinding produces events, but both make the previous announcement obsolete.
         if now.run != before.run || (by_clock && self.time.latest_mode.get() == Mode::Rewinding) {
-            if Rc::ptr_eq(&self.feedback.live_region, previous) {
-                self.feedback.live_region = "".into();
-            }
+            self.feedback.live_region = "".into();
             return;
         }
         // If the user has pressed Next and playback has reached the next note, announce the events since the previous
