@@ -1,5 +1,5 @@
 //! Writes the *notes* (captions that playback shows at given events) for a counterexample of a user's program: what is
-//! unusual in the run, where the user's edit first matters, and what goes wrong.
+//! unusual in the run, the first effect of the user's edit, and what goes wrong.
 //!
 //! Throughout, `passed` is the same schedule, run with the code from before the edit.
 
@@ -13,12 +13,12 @@ use paxos_sim::base::shorten;
 use paxos_sim::simulation::{Envelope, Millis};
 
 use crate::diff::{code_of, hunks};
-use crate::picture::{still_violates, used_variables};
+use crate::picture::still_violates;
 use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Message, Step, step_of, violated_by};
 use crate::words::{MAX_SHOWN, list};
-use events::{MAX_VARIABLES, Played, delivered, describe_variables};
+use events::{MAX_VARIABLES, Played, delivered, describe_differences};
 use remarks::{decision, log_milestone, remark, second_choice};
 use topic::Topic;
 
@@ -286,16 +286,11 @@ fn difference(passed: &Played, run: &Played, event: usize, noun: &str) -> Option
         (Some(old), None) => format!("deletes {old} at line {line}"),
         (None, new) => format!("adds {} at line {line}", new?),
     };
-    let [was, is] = [&passed, run].map(|it| used_variables(it.cluster(), process));
-    let differs =
-        |name: &str| was.iter().find(|it| it.name == name) != is.iter().find(|it| it.name == name);
+    let [was, is] = describe_differences([passed.cluster(), run.cluster()], process, |_| true);
     // Describe each version by the variables that differ, or else by what its step has sent and learned.
-    let [was, is] = [&passed, run].map(|it| {
+    let [was, is] = [(&passed, was), (run, is)].map(|(it, state)| {
         let outputs = outputs(step_of(it.recorded().get(event)?)?.1);
-        Some(
-            describe_variables(it.cluster(), process, differs)
-                .map_or(outputs, |state| format!("has {state}")),
-        )
+        Some(state.map_or(outputs, |state| format!("has {state}")))
     });
     Some(format!(
         "{name} {}. Without the {noun}, {name} {}; with it, {name} {}. The {noun} {edit}.",

@@ -35,6 +35,18 @@ pub fn describe_variables(
     Some(list(&Vec::from_iter(texts))).filter(|it| !it.is_empty())
 }
 
+/// Like [`describe_variables`] for each of two clusters, but lists only the variables that differ between them.
+pub fn describe_differences(
+    clusters: [&Cluster<Programmed>; 2],
+    id: ProcessId,
+    keeps: impl Fn(&str) -> bool,
+) -> [Option<String>; 2] {
+    let [was, is] = clusters.map(|it| used_variables(it, id));
+    let differs =
+        |name: &str| was.iter().find(|it| it.name == name) != is.iter().find(|it| it.name == name);
+    clusters.map(|it| describe_variables(it, id, |name| keeps(name) && differs(name)))
+}
+
 /// Returns the process and the handler call of the run's latest step, if it has one.
 pub fn last_step(run: &Played) -> Option<(ProcessId, &Step)> {
     run.events().iter().skip(run.last_step()).find_map(step_of)

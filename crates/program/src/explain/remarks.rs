@@ -4,7 +4,9 @@
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Event, Fact};
 
-use super::events::{Played, delivered, describe_variables, last_step, sent_envelope};
+use super::events::{
+    Played, delivered, describe_differences, describe_variables, last_step, sent_envelope,
+};
 use super::topic::Topic;
 use crate::monitor::describe_key;
 use crate::property::Property;
@@ -64,8 +66,8 @@ pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
     ))
 }
 
-/// Returns a note about what is unusual in the last step: a crash, a reused ballot, or a late or duplicated message
-/// that has an effect.
+/// Returns a note about what is unusual in the last step: a crash, a restart that overwrites the disk, a reused ballot,
+/// or a late or duplicated message that has an effect.
 pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(Topic, String)> {
     if let Some(Fact::Crashed { process, .. }) =
         run.events().iter().nth(run.last_step()).map(|it| &it.fact)
@@ -82,7 +84,26 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(Topic, Stri
         ));
     }
     let (process, step) = last_step(run)?;
-    reused_ballot(run, process, step).or_else(|| unusual_delivery(run, process, step))
+    overwritten_disk(run, before, process, step)
+        .or_else(|| reused_ballot(run, process, step))
+        .or_else(|| unusual_delivery(run, process, step))
+}
+
+/// Returns a note if the last step is a restart that has changed what was on the disk.
+fn overwritten_disk(
+    run: &Played,
+    before: &Cluster<Programmed>,
+    process: ProcessId,
+    step: &Step,
+) -> Option<(Topic, String)> {
+    if step.cause != Cause::Restart {
+        return None;
+    }
+    let is_stored = |name: &str| name.starts_with("disk.");
+    let [old, new] = describe_differences([before, run.cluster()], process, is_stored);
+    let new = new.map_or("that is gone".into(), |it| format!("it has {it}"));
+    let text = format!("It had {}. After the file has run again, {new}.", old?);
+    Some((Topic::Overwrite, text))
 }
 
 /// Returns the messages that were sent, or delivered, before the last step.

@@ -57,7 +57,7 @@ fn either_tab_closes_the_diagram() {
 #[test]
 fn the_suggested_edit_is_traced_to_the_promise_that_is_not_raised() {
     let mut user = suggested_bug();
-    let difference = caption(&user, "The edit first matters here");
+    let difference = caption(&user, "The first effect of the edit");
     assert!(
         difference.contains("promised = n") && difference.contains("has promised = 3"),
         "{difference}"
@@ -180,6 +180,21 @@ fn a_counterexample_names_its_crash_and_its_duplicate() {
         user.open_counterexample();
         caption(&user, heading);
     }
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_counterexample_names_the_restart_that_overwrites_the_disk() {
+    let source = include_str!("../../../../examples/programs/paxos-on-disk.js");
+    let mut user = with_code(source);
+    user.retype("disk.accepted ??= null", "disk.accepted = null");
+    user.open_counterexample();
+    let note = caption(&user, "A restart changes the disk");
+    assert!(
+        note.contains("It had disk.accepted = {n: ")
+            && note.ends_with("After the file has run again, it has disk.accepted = null."),
+        "{note}"
+    );
 }
 
 #[test]
@@ -371,7 +386,7 @@ fn a_stall_is_shown_as_a_violation_until_the_code_changes() {
         let original = user.source();
         user.retype(old, new);
         user.open_counterexample();
-        caption(&user, "The edit first matters here");
+        caption(&user, "The first effect of the edit");
         let film = user.page.film(true).unwrap();
         assert!(film.still(film.duration()).contains(headline));
         let (broken, captions) = (user.source(), user.captions());
@@ -440,7 +455,7 @@ fn an_edit_that_changes_only_what_is_learned_says_so() {
         "size === acceptors.length) learn",
     );
     user.open_counterexample();
-    let note = caption(&user, "The edit first matters here");
+    let note = caption(&user, "The first effect of the edit");
     assert!(
         note.contains("L learns \"x\"; with it, L sends and learns nothing"),
         "{note}"
