@@ -164,7 +164,12 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     html! {
         <div {class} {tabindex}>
             if is_done { <Reveal /> }
-            <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown, &|text| look.prose(text)) }</div></div>
+            <div class="now">
+                <div key={step.map_or(-1, |step| step as i64)} class="note">
+                    { draw(shown, &|text| look.prose(text)) }
+                    if !Page::HAS_COURSE { <ScrollToStart /> }
+                </div>
+            </div>
             { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its, &|text| text.into()) }</div> }) }
         </div>
     }
@@ -174,6 +179,18 @@ pub fn caption(page: &Page, run: &Run) -> Html {
 #[component]
 fn Reveal() -> Html {
     use_effect_with((), |()| find(".telling").iter().for_each(reveal));
+    Html::default()
+}
+
+/// Shows a new caption from its first line, wherever the previous one was scrolled to. Draws nothing.
+#[component]
+fn ScrollToStart() -> Html {
+    use_effect_with((), |()| {
+        let scrollers = [".telling", ".story"].into_iter();
+        for scroller in scrollers.filter_map(find::<HtmlElement>) {
+            scroller.set_scroll_top(0);
+        }
+    });
     Html::default()
 }
 
