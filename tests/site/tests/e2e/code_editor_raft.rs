@@ -78,29 +78,34 @@ fn a_short_phone_shows_all_five_logs_of_figure_8_above_its_notes() {
     });
 }
 
+/// Scrolls the note to its end, and returns whether it has moved.
+const SCROLL_NOTE: &str = "const note = document.querySelector('.telling');
+    note.scrollTop = note.scrollHeight;
+    return note.scrollTop > 0";
+
 #[test]
-fn only_a_long_note_scrolls_and_the_next_one_starts_at_its_first_line() {
+fn a_short_note_does_not_scroll_on_a_phone() {
     browser_test(async |page| {
         page.set_viewport(360, 640).await;
-        let page = open(page, "figure-8&speed=16").await;
-        let scroll_to_end = "const note = document.querySelector('.telling');
-            note.scrollTop = note.scrollHeight;
-            return note.scrollTop > 0";
+        let page = open(page, "figure-8").await;
         wait_for_text(&page, ".telling .now", "Two different values").await;
-        assert!(!page.eval::<bool>(scroll_to_end).await);
-        // Scroll each note to its end, until two long ones have followed each other.
-        let mut long_in_a_row = 0;
-        while long_in_a_row < 2 {
-            let previous = text(&page, ".telling .now").await;
-            page.click_button("Next").await;
-            page.wait_until("the next note is shown from its start", async |page| {
-                let is_at_start = "return document.querySelector('.telling').scrollTop === 0";
-                text(page, ".telling .now").await != previous && page.eval(is_at_start).await
-            })
-            .await;
-            let is_long: bool = page.eval(scroll_to_end).await;
-            long_in_a_row = if is_long { long_in_a_row + 1 } else { 0 };
-        }
+        assert!(!page.eval::<bool>(SCROLL_NOTE).await);
+    });
+}
+
+#[test]
+fn in_a_short_window_only_the_note_scrolls_and_the_next_one_starts_at_its_first_line() {
+    browser_test(async |page| {
+        page.set_viewport(900, 480).await;
+        let page = open(page, "figure-8").await;
+        wait_for_text(&page, ".telling .now", "Two different values").await;
+        assert!(page.eval::<bool>(SCROLL_NOTE).await);
+        page.click_button("Next").await;
+        page.wait_until("the next note is shown from its start", async |page| {
+            page.eval("return document.querySelector('.telling').scrollTop === 0")
+                .await
+        })
+        .await;
     });
 }
 
