@@ -435,3 +435,20 @@ fn cluster_without_acceptors_is_saved_as_a_session_and_reopens() {
         .await;
     });
 }
+
+#[test]
+fn the_top_of_share_stays_in_place_when_its_height_changes() {
+    browser_test(async |page| {
+        page.open("").await;
+        page.click_button("Share").await;
+        page.button("Download figure").await;
+        let close = page.center_of("dialog.share header button").await;
+        // Return the dialog to its size before the destinations have loaded.
+        page.eval::<()>("document.querySelector('paxos-destinations').remove(); return null")
+            .await;
+        assert_eq!(
+            page.center_of("dialog.share header button").await.y,
+            close.y
+        );
+    });
+}
