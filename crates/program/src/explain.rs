@@ -282,7 +282,7 @@ fn difference(passed: &Played, run: &Played, event: usize, noun: &str) -> Option
         quote(&old.source, &change.old),
         quote(&new.source, &change.new),
     ) {
-        (Some(old), Some(new)) => format!("changes line {line} from {old} to {new}"),
+        (Some(old), Some(new)) => format!("changes {old} to {new} at line {line}"),
         (Some(old), None) => format!("deletes {old} at line {line}"),
         (None, new) => format!("adds {} at line {line}", new?),
     };
