@@ -198,6 +198,19 @@ fn a_counterexample_names_the_restart_that_overwrites_the_disk() {
 }
 
 #[test]
+fn a_refused_export_blames_an_error_only_if_there_is_one() {
+    let mut user = paxos();
+    let refusal = |user: &User| user.page.export("html", None, None).err().unwrap();
+    user.code(CodeAction::Edited((user.source() + "(").into(), None));
+    assert_eq!(
+        refusal(&user),
+        "the code has not run yet, so try again in a moment"
+    );
+    user.code(CodeAction::Settle);
+    assert_eq!(refusal(&user), "fix the error in the code first");
+}
+
+#[test]
 fn a_program_with_promises_and_timers_has_a_counterexample_that_plays() {
     let source = include_str!("../../../../tests/programs/samples/await-paxos.js");
     let mut user = with_code(&source.replace("b.n - a.n", "a.n - b.n"));

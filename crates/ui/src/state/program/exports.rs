@@ -12,7 +12,10 @@ impl Page {
     /// it. Otherwise it ends at the displayed moment.
     fn exported_run(&self, is_whole: bool) -> Result<Run, String> {
         if !self.is_current() {
-            return Err("fix the error in the code first".into());
+            return Err(match self.editor.problem {
+                Some(_) => "fix the error in the code first".into(),
+                None => "the code has not run yet, so try again in a moment".into(),
+            });
         }
         let session = self.session.borrow();
         let completed = || self.without_waiting(|| session.run().completed()).0;
@@ -34,7 +37,7 @@ impl Page {
     /// opens the program in it.
     ///
     /// # Errors
-    /// If the code has an error, or the format cannot hold the run.
+    /// If the code has an error or has not run yet, or the format cannot hold the run.
     pub fn export(
         &self,
         format: &str,
@@ -79,7 +82,7 @@ impl Page {
     /// Returns the animation of the shown run: all of it, or only up to the displayed moment.
     ///
     /// # Errors
-    /// If the code has an error, or the run is empty or too long.
+    /// If the code has an error or has not run yet, or the run is empty or too long.
     pub fn film(&self, is_whole: bool) -> Result<Film, String> {
         let run = self.exported_run(is_whole)?;
         if run.events().is_empty() {
