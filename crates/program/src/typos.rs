@@ -66,10 +66,11 @@ impl Word {
     }
 
     fn quoted(&self) -> String {
-        if self.kind == Kind::String {
-            format!("`{:?}`", self.name)
-        } else {
-            format!("`{}`", self.name)
+        match self.kind {
+            // The dot distinguishes a property from a variable of the same name.
+            Kind::Property => format!("`.{}`", self.name),
+            Kind::Variable => format!("`{}`", self.name),
+            Kind::String => format!("`{:?}`", self.name),
         }
     }
 

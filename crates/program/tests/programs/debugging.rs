@@ -91,17 +91,17 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
         (
             "  disk.votedFor = null;",
             "  disk.voted = null;",
-            "`voted` (line 20) is set, but nothing reads it, and may be a typo for `votedFor`",
+            "`.voted` (line 20) is set, but nothing reads it, and may be a typo for `.votedFor`",
         ),
         (
             "disk.votedFor === sender",
             "disk.votedfor === sender",
-            "`votedfor` (line 45) is read, but nothing sets it, and may be a typo for `votedFor`",
+            "`.votedfor` (line 45) is read, but nothing sets it, and may be a typo for `.votedFor`",
         ),
         (
             "!== entry.term",
             "!== entry.epoch",
-            "`epoch` (line 105) is read, but nothing sets it",
+            "`.epoch` (line 105) is read, but nothing sets it",
         ),
         (
             r#"if (role !== "leader") return;"#,

@@ -197,7 +197,7 @@ fn a_mutant_that_fails_without_faults_is_never_blamed_on_a_learners_crash() {
 #[test]
 fn a_likely_typo_leads_the_verdict() {
     let (_, text) = with_code(&case("my-raft-typo")).check();
-    let hint = text.find("`matchIndex` (line 58) is read").expect(&text);
+    let hint = text.find("`.matchIndex` (line 58) is read").expect(&text);
     assert!(hint < text.find("This kind of exchange").expect(&text));
 }
 
