@@ -286,16 +286,30 @@ fn difference(passed: &Played, run: &Played, event: usize, noun: &str) -> Option
         (Some(old), None) => format!("deletes {old} at line {line}"),
         (None, new) => format!("adds {} at line {line}", new?),
     };
-    let [was, is] = describe_differences([passed.cluster(), run.cluster()], process, |_| true);
-    // Describe each version by the variables that differ, or else by what its step has sent and learned.
-    let [was, is] = [(&passed, was), (run, is)].map(|(it, state)| {
-        let outputs = outputs(step_of(it.recorded().get(event)?)?.1);
-        Some(state.map_or(outputs, |state| format!("has {state}")))
-    });
+    let states = describe_differences([passed.cluster(), run.cluster()], process, |_| true);
+    let outputs = [
+        outputs(step_of(passed.recorded().get(event)?)?.1),
+        outputs(step),
+    ];
+    let contrast = contrast(name, noun, states, outputs);
     Some(format!(
-        "{name} {}. Without the {noun}, {name} {}; with it, {name} {}. The {noun} {edit}.",
-        step.action(new),
-        was?,
-        is?
+        "{name} {}. {contrast} The {noun} {edit}.",
+        step.action(new)
     ))
+}
+
+/// Compares two versions of a step by the variables that differ, or else by what each has sent and learned. A variable
+/// that only one version has is the last resort.
+fn contrast(name: &str, noun: &str, states: [Option<String>; 2], outputs: [String; 2]) -> String {
+    let [was, is] = match states {
+        [Some(was), Some(is)] => [was, is].map(|state| format!("has {state}")),
+        [Some(was), None] if outputs[0] == outputs[1] => {
+            return format!("Without the {noun}, {name} has {was}.");
+        }
+        [None, Some(is)] if outputs[0] == outputs[1] => {
+            return format!("With the {noun}, {name} has {is}.");
+        }
+        _ => outputs,
+    };
+    format!("Without the {noun}, {name} {was}; with it, {name} {is}.")
 }

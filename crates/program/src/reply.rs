@@ -156,6 +156,11 @@ impl Variable {
         self.fields.iter_mut().for_each(Self::abridge);
     }
 
+    /// Returns whether it is a field of `disk`, and so survives a crash.
+    pub(crate) fn is_on_disk(&self) -> bool {
+        self.name.starts_with("disk.")
+    }
+
     /// Returns what a card can show of it: its fields, or else itself.
     pub fn rows(&self) -> &[Self] {
         if self.fields.is_empty() {

@@ -11,6 +11,7 @@ use super::topic::Topic;
 use crate::monitor::describe_key;
 use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step, step_of};
+use crate::reply::Variable;
 use crate::words::{MAX_SHOWN, list};
 
 /// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has
@@ -73,8 +74,7 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(Topic, Stri
         run.events().iter().nth(run.last_step()).map(|it| &it.fact)
     {
         let changed = &before.process(*process)?.node.changed;
-        let is_lost =
-            |name: &str| !name.starts_with("disk.") && changed.iter().any(|it| it == name);
+        let is_lost = |it: &Variable| !it.is_on_disk() && changed.contains(&it.name);
         return Some((
             Topic::Crash,
             format!(
@@ -99,8 +99,7 @@ fn overwritten_disk(
     if step.cause != Cause::Restart {
         return None;
     }
-    let is_stored = |name: &str| name.starts_with("disk.");
-    let [old, new] = describe_differences([before, run.cluster()], process, is_stored);
+    let [old, new] = describe_differences([before, run.cluster()], process, Variable::is_on_disk);
     let new = new.map_or("that is gone".into(), |it| format!("it has {it}"));
     let text = format!("It had {}. After the file has run again, {new}.", old?);
     Some((Topic::Overwrite, text))

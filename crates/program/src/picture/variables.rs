@@ -46,7 +46,7 @@ pub fn used_variables(cluster: &Cluster<Programmed>, id: ProcessId) -> Vec<&Vari
         .variables
         .iter()
         .flat_map(|it| it.rows())
-        .filter(|it| process.up || it.name.starts_with("disk."));
+        .filter(|it| process.up || it.is_on_disk());
     let others = all
         .clone()
         .filter(|it| !rows.contains(&it.name) && process.node.changed.contains(&it.name));

@@ -185,16 +185,45 @@ fn a_counterexample_names_its_crash_and_its_duplicate() {
 #[test]
 #[ignore = "slow"]
 fn a_counterexample_names_the_restart_that_overwrites_the_disk() {
-    let source = include_str!("../../../../examples/programs/paxos-on-disk.js");
-    let mut user = with_code(source);
-    user.retype("disk.accepted ??= null", "disk.accepted = null");
+    for (edit, result) in [
+        ("disk.accepted = null", "it has disk.accepted = null."),
+        ("delete disk.accepted", "that is gone."),
+    ] {
+        let source = include_str!("../../../../examples/programs/paxos-on-disk.js");
+        let mut user = with_code(source);
+        user.retype("disk.accepted ??= null", edit);
+        user.open_counterexample();
+        let note = caption(&user, "A restart changes the disk");
+        assert!(
+            note.contains("It had disk.accepted = {n: ")
+                && note.ends_with(&format!("After the file has run again, {result}")),
+            "{note}"
+        );
+    }
+}
+
+#[test]
+fn an_edit_that_stops_using_a_variable_shows_its_value_in_both_versions() {
+    let mut user = paxos();
+    user.retype("promised = n;\n    accepted = { n, value };", "");
     user.open_counterexample();
-    let note = caption(&user, "A restart changes the disk");
+    let note = caption(&user, "The first effect of the edit");
     assert!(
-        note.contains("It had disk.accepted = {n: ")
-            && note.ends_with("After the file has run again, it has disk.accepted = null."),
+        note.contains(" has accepted = {n: ") && note.contains(" has accepted = null."),
         "{note}"
     );
+}
+
+#[test]
+fn a_variable_that_only_one_version_has_is_not_compared_with_a_message() {
+    let mut user = paxos();
+    user.retype(
+        "function receivePrepare(n) {\n  if (n > promised) {\n    promised = n;\n    send(sender, \"Promise\", n, accepted);",
+        "let last;\nfunction receivePrepare(n) {\n  if (n > promised) {\n    last = promised = n;\n    send(sender, \"Promise\", n, null);",
+    );
+    user.open_counterexample();
+    let note = caption(&user, "The first effect of the edit");
+    assert!(note.contains("With the edit, A has last = "), "{note}");
 }
 
 #[test]
