@@ -452,3 +452,28 @@ fn the_top_of_share_stays_in_place_when_its_height_changes() {
         );
     });
 }
+
+#[test]
+fn a_reopened_dialog_does_not_say_that_it_is_still_loading() {
+    browser_test(async |page| {
+        page.open("").await;
+        let assert_loaded = async || {
+            let text = "return document.querySelector('dialog[open]').innerText";
+            let text: String = page.eval(text).await;
+            assert!(!text.contains("Loading"), "{text}");
+        };
+        for _ in 0..2 {
+            page.click_button("Share").await;
+            page.button("Mermaid").await;
+            assert_loaded().await;
+            page.click_button("Embed in your page").await;
+            page.wait_until("the Embed dialog has its fields", async |page| {
+                page.eval("return document.querySelector('paxos-author textarea') !== null")
+                    .await
+            })
+            .await;
+            assert_loaded().await;
+            page.click_button("Close embed").await;
+        }
+    });
+}

@@ -49,7 +49,8 @@ impl Dialog {
     }
 }
 
-/// Draws the placeholder for content that a script loads on demand. The script removes it.
+/// Draws the placeholder for content that a script loads on demand. The script removes it. If the script has run
+/// before, the placeholder is added after the content, and `sandbox.css` hides it.
 pub fn loading_placeholder() -> Html {
     html! { <p class="nothing" role="status">{ t!("Loading… If nothing appears, close this and open it again.") }</p> }
 }
