@@ -134,8 +134,9 @@ function site(say, warn, view) {
     return copyFrom(field, t('Copied. Paste it into your post on a line of its own.'));
   });
   const previews = WIDTHS.map(([name, width]) => button(t(name), say, () => preview(width)));
+  // The user has not asked for this preview, so its failure is not reported. Each button reports the cause if it persists.
   if (shown().narrated || view !== 'cluster')
-    report(say, () => preview(WIDTHS[0][1], document.querySelector('.narration') !== null));
+    preview(WIDTHS[0][1], document.querySelector('.narration') !== null).catch(() => {});
   return [
     make('p', {}, t('A figure is one small HTML file with captions and controls. It needs no server.')),
     make(

@@ -174,3 +174,18 @@ fn typing_goes_to_the_bug_after_tabbing_through_the_code() {
         );
     });
 }
+
+#[test]
+fn share_reports_a_failed_export_only_after_the_user_asks_for_one() {
+    browser_test(async |page| {
+        let page = open(page, "figure-8").await;
+        wait_for_text(&page, ".telling .now", "Two different values").await;
+        edit(&page, Some("log: disk.log"), "log: (").await;
+        page.click_button("Share").await;
+        page.button("Download figure").await;
+        let status = "paxos-destinations > [role=status]";
+        assert_eq!(text(&page, status).await, "");
+        page.click_button("Blog preview").await;
+        wait_for_text(&page, status, "The export failed").await;
+    });
+}
