@@ -148,6 +148,13 @@ pub fn reveal(element: &web_sys::Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
+/// Scrolls the first element that matches each selector to its top.
+pub fn scroll_to_top(selectors: &[&str]) {
+    for scroller in selectors.iter().filter_map(|it| find::<HtmlElement>(it)) {
+        scroller.set_scroll_top(0);
+    }
+}
+
 /// Returns the share link, which is an encoded run, in the URL's fragment, if there is one.
 pub fn fragment() -> Option<String> {
     crate::view::address::link(&web_sys::window()?.location().hash().ok()?)

@@ -12,13 +12,12 @@ mod worker;
 
 use std::rc::Rc;
 
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::app::browser::focus::focus_next_button;
 use paxos_scenario::question::{Extension, outline};
 
-use crate::app::browser::dom::{find, reveal};
+use crate::app::browser::dom::{find, reveal, scroll_to_top};
 use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::state::{
     Action, ChallengeAction, Dispatch, OpenAction, Page, Screen, ScreenAction, ViewAction,
@@ -125,9 +124,7 @@ fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
         dispatch.dispatch(Action::Open(open));
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
         focus_next_button();
-        for pane in [".side", ".middle"].into_iter().filter_map(find::<Element>) {
-            pane.set_scroll_top(0);
-        }
+        scroll_to_top(&[".side", ".middle"]);
     })
 }
 

@@ -7,7 +7,7 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::app::browser::dom::{find, reveal};
+use crate::app::browser::dom::{find, reveal, scroll_to_top};
 use crate::app::look::Look;
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
@@ -185,12 +185,7 @@ fn Reveal() -> Html {
 /// Shows a new caption from its first line, wherever the previous one was scrolled to. Draws nothing.
 #[component]
 fn ScrollToStart() -> Html {
-    use_effect_with((), |()| {
-        let scrollers = [".telling", ".story"].into_iter();
-        for scroller in scrollers.filter_map(find::<HtmlElement>) {
-            scroller.set_scroll_top(0);
-        }
-    });
+    use_effect_with((), |()| scroll_to_top(&[".telling", ".story"]));
     Html::default()
 }
 
