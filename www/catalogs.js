@@ -24,18 +24,43 @@ export function findLanguage(/** @type {unknown} */ wanted) {
 export function requireLanguage(/** @type {unknown} */ wanted) {
   const tag = findLanguage(wanted);
   if (tag) return tag;
+  throw new Error(noTranslation(wanted));
+}
+
+function noTranslation(/** @type {unknown} */ wanted) {
   const tags = ['en', ...Object.keys(FILES)].join(', ');
-  throw new Error(`there is no translation for ${JSON.stringify(wanted)}; the languages are ${tags}`);
+  return `there is no translation for ${JSON.stringify(wanted)}; the languages are ${tags}`;
+}
+
+/**
+ * @typedef {object} Reader the core's functions that read a text script or a scenario
+ * @property {(source: string) => [number, string][]} script_warnings
+ * @property {(source: string) => string | undefined} language_of
+ * @property {(source: string) => number | undefined} language_line
+ */
+
+/**
+ * Returns the core's warnings about a source, and one if its language has no translation.
+ * @param {Reader} core
+ * @param {string} source
+ * @returns {{ line: number | undefined, message: string }[]}
+ */
+export function warningsOf(core, source) {
+  const warnings = core.script_warnings(source).map(([line, message]) => ({ line, message }));
+  const tag = core.language_of(source);
+  if (tag === undefined || findLanguage(tag)) return warnings;
+  const message = `${noTranslation(tag)}. Labels are in English by default.`;
+  return [{ line: core.language_line(source), message }, ...warnings];
 }
 
 /**
  * Returns the language of an export.
  * @param {string} format
  * @param {string | undefined} option the option `lang`
- * @param {string | undefined} otherwise the language without that option
+ * @param {string | undefined} otherwise the language without that option, which may lack a translation
  */
 export function exportLanguage(format, option, otherwise) {
-  if (!ENGLISH_FORMATS.includes(format)) return requireLanguage(option ?? otherwise ?? 'en');
+  if (!ENGLISH_FORMATS.includes(format)) return requireLanguage(option ?? findLanguage(otherwise) ?? 'en');
   if (option !== undefined) throw new Error(`lang does not apply to the format ${format}`);
   return 'en';
 }

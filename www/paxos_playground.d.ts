@@ -1102,6 +1102,9 @@ export class Cluster {
    */
   constructor(scenario: Scenario | string);
 
+  /** What may not be read as it was meant, such as a value that lost its final period in a text script. */
+  readonly warnings: string[];
+
   /** Asks a proposer to propose this value. */
   propose(process: string, value: string): PaxosEvent[];
   /** Crashes the process. With amnesia, it also loses durable state. */

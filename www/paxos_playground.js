@@ -3,10 +3,10 @@
 // Importing it loads the core, so that all that is here works at once. Who only checks imports
 // check.js, which loads it when it is needed, in a worker.
 
-import { exportLanguage, inLanguage } from "./catalogs.js";
+import { exportLanguage, inLanguage, warningsOf } from "./catalogs.js";
 import { complaint, textOf } from "./check.js";
 import { guarded, load } from "./core.js";
-import { Cluster as Core, Export, language_of, set_catalog } from "./paxos_core.js";
+import { Cluster as Core, Export, language_line, language_of, script_warnings, set_catalog } from "./paxos_core.js";
 
 export { loadLanguage } from "./catalogs.js";
 export { check } from "./check.js";
@@ -19,15 +19,23 @@ export class Cluster {
   #core;
   /** @type {string | undefined} The language that the scenario names. */
   #language;
+  /** @type {string[]} */
+  #warnings;
 
   constructor(scenario) {
     const text = textOf(scenario);
     try {
       this.#core = guarded(() => new Core(text));
       this.#language = guarded(() => language_of(text));
+      const warnings = guarded(() => warningsOf({ language_line, language_of, script_warnings }, text));
+      this.#warnings = warnings.map(({ line, message }) => (line ? `Line ${line}: ${message}` : message));
     } catch (error) {
       throw complaint(error.message, scenario);
     }
+  }
+
+  get warnings() {
+    return [...this.#warnings];
   }
 
   propose(process, value) {

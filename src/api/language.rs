@@ -2,6 +2,7 @@
 
 use paxos_playground::base::i18n;
 use paxos_playground::scenario::Authoring;
+use paxos_playground::scenario::text::language_in;
 use wasm_bindgen::prelude::*;
 
 /// Makes a compiled catalog the current one. An empty text selects English.
@@ -14,4 +15,10 @@ pub fn set_catalog(text: &str) {
 #[wasm_bindgen]
 pub fn language_of(source: &str) -> Option<String> {
     Authoring::language_of(source)
+}
+
+/// Returns the number of the line that has a text script's language tag.
+#[wasm_bindgen]
+pub fn language_line(source: &str) -> Option<usize> {
+    language_in(source).map(|(line, _)| line)
 }

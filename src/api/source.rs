@@ -4,7 +4,7 @@
 use paxos_playground::export::{self, Assets, Options, Target};
 use paxos_playground::scenario::sniff::{self, is_json};
 use paxos_playground::scenario::suggest::hint;
-use paxos_playground::scenario::text::Compiled;
+use paxos_playground::scenario::text::{Compiled, LineError, warnings_in};
 use paxos_playground::scenario::{Authoring, BUILT_IN, Played, Scenario, built_in};
 use wasm_bindgen::prelude::*;
 
@@ -40,6 +40,17 @@ fn play(source: &str, seed: Option<u64>) -> Result<Played, JsValue> {
 #[wasm_bindgen]
 pub fn is_program(name: &str, text: &str) -> bool {
     sniff::is_program(name, text)
+}
+
+/// Returns the warnings about a text script, each as `[line, message]`. Any other source has none.
+#[wasm_bindgen]
+pub fn script_warnings(source: &str) -> Vec<js_sys::Array> {
+    if is_json(source) {
+        return Vec::new();
+    }
+    let pair =
+        |warning: &LineError| js_sys::Array::of2(&warning.line.into(), &warning.why().into());
+    warnings_in(source).iter().map(pair).collect()
 }
 
 /// Exports a source as `paxos export` does, as a list of `{name, mediaType, text, note}`.

@@ -147,16 +147,18 @@ fn an_export_is_in_the_language_of_its_option_or_else_its_script() {
         let is_marked = output.contains("lang=\"zh\"");
         assert!(is_marked == is_chinese || !options.starts_with("html"));
     }
+    let (status, output, errors) = export("svg", &format!("lang: tlh\n{english}"));
+    assert_eq!((status, output), (0, export("svg", english).1));
+    assert!(
+        errors.lines().count() == 1 && errors.contains("Line 1: there is no translation"),
+        "{errors}"
+    );
+    assert!(export("scenario", json).1.contains(r#""lang": "zh""#));
     for (options, source, error) in [
         (
             "svg --lang tlh",
             english,
             "--lang: there is no translation for \"tlh\"",
-        ),
-        (
-            "svg",
-            &format!("lang: tlh\n{english}"),
-            "the languages are en, ",
         ),
         (
             "svg",

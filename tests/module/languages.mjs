@@ -37,6 +37,15 @@ test('outside the entry point for Node.js, a language must be loaded first', asy
   await assert.rejects(loadLanguage('tlh'), UNKNOWN);
 });
 
+test('a script in a language without a translation gives English and a warning', () => {
+  const cluster = new Cluster(`lang: tlh\n${SCRIPT.replace('proposes x', 'proposes x.')}`);
+  assert.equal(cluster.export('svg')[0].text, new Cluster(SCRIPT).export('svg')[0].text);
+  const [language, value, ...others] = cluster.warnings;
+  assert.match(language, /^Line 1: there is no translation for "tlh"/);
+  assert.match(value, /^Line 3: “x.” is read as “x”/);
+  assert.deepEqual([others, new Cluster(CHINESE).warnings], [[], []]);
+});
+
 test('the command and programs take a language', async () => {
   const args = ['export', 'hello', '--as', 'mermaid', '--lang', 'zh'];
   assert.match(spawnSync('node_modules/.bin/paxos-playground', args, { encoding: 'utf8' }).stdout, HAN);

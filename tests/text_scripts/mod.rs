@@ -2,6 +2,7 @@
 
 mod ballots;
 mod claims;
+mod grammar;
 mod links;
 mod round_trip;
 mod spellings;

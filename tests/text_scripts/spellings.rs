@@ -1,6 +1,8 @@
-//! Tests scripts as people type them. Each is read as it is meant, or refused with the word that is in doubt.
+//! Tests scripts as people type them. Each is read as it is meant, or an error or a warning names the
+//! word that is in doubt.
 
 use paxos_playground::scenario::Scenario;
+use paxos_playground::scenario::text::Compiled;
 
 use super::problem;
 
@@ -133,7 +135,7 @@ fn words_that_became_keywords_still_work_as_names_and_values() {
 }
 
 #[test]
-fn prose_and_counts_are_refused_by_the_word() {
+fn prose_and_counts_are_pointed_out_by_the_word() {
     for (list, word) in [
         ("are A, B and C", "are"),
         ("are alice and bob", "are"),
@@ -149,9 +151,8 @@ fn prose_and_counts_are_refused_by_the_word() {
         ("A&B", "A&B"),
         ("A-B-C", "A-B-C"),
         ("A.B.C", "A.B.C"),
-        ("{A, B, C}", "{A"),
         ("S1 S2 ... Sn", "..."),
-        ("A5-A1", "A5"),
+        ("A5-A1", "A5-A1"),
         ("甲 乙和丙", "乙和丙"),
         ("甲和乙 丙", "甲和乙"),
         ("서울 부산 그리고 대구", "그리고"),
@@ -167,14 +168,17 @@ fn prose_and_counts_are_refused_by_the_word() {
         ("A B C, Learner L", "Learner"),
         ("3", "3"),
         ("three", "three"),
-        ("3: A B C", "3"),
+        ("3: A B C", "3:"),
     ] {
-        let error = problem(&format!(
+        let compiled = Compiled::of(&format!(
             "proposers P\nacceptors {list}\nP proposes x in round 3\nP prepare -> all"
         ));
+        let mut remarks = compiled.error.iter().chain(&compiled.warnings);
         assert!(
-            error.starts_with("Line 2") && error.contains(&format!("“{word}”")),
-            "{list}: {error}"
+            remarks.any(|remark| remark.line == 2 && remark.why().contains(&format!("“{word}”"))),
+            "{list}: {:?} {:?}",
+            compiled.error,
+            compiled.warnings
         );
     }
 }

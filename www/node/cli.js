@@ -11,7 +11,7 @@ import { gunzipSync } from 'node:zlib';
 // @ts-expect-error: only the build has this package.
 import sirv from 'sirv';
 
-import { exportLanguage, inLanguage } from './catalogs.js';
+import { exportLanguage, inLanguage, warningsOf } from './catalogs.js';
 import loadCore from './core.cjs';
 import { copySite, SITE } from './site.cjs';
 
@@ -95,6 +95,9 @@ async function read(file) {
 async function exported(file, { as, seed, playground, view, width: typed, lang }) {
   const [text, core] = [await read(file), loadCore()];
   const width = typed === undefined ? undefined : Number(typed.replace(/px$/, ''));
+  for (const { line, message } of warningsOf(core, text)) {
+    console.error(`paxos-playground: warning: ${file}: ${line ? `Line ${line}: ` : ''}${message}`);
+  }
   if (!core.is_program(file, text)) {
     return inLanguage(core.set_catalog, exportLanguage(String(as), lang, core.language_of(text)), () =>
       core.export_source(text, new core.Export(as, playground, view, width), seed && BigInt(seed)),

@@ -23,16 +23,26 @@ pub const LANGUAGES: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/
 /// # Errors
 /// Fails if there is no such language, or if a catalog is invalid.
 pub fn catalogs(wanted: &str) -> Result<String, String> {
+    let (tag, texts) = find(wanted)?;
+    texts.iter().map(|po| compile(tag, po)).collect()
+}
+
+/// Returns the tag and the catalogs' sources of the language for a tag. English has no catalogs.
+///
+/// # Errors
+/// Fails if there is no such language.
+#[doc(hidden)]
+pub fn find(wanted: &str) -> Result<(&'static str, &'static [&'static str]), String> {
     let normal = wanted.replace('_', "-");
     for prefix in std::iter::successors(Some(&*normal), |tag| Some(tag.rsplit_once('-')?.0)) {
         if prefix.eq_ignore_ascii_case("en") {
-            return Ok(String::new());
+            return Ok(("en", &[]));
         }
         if let Some((tag, texts)) = LANGUAGES
             .iter()
             .find(|it| it.0.eq_ignore_ascii_case(prefix))
         {
-            return texts.iter().map(|po| compile(tag, po)).collect();
+            return Ok((tag, texts));
         }
     }
     let tags = Vec::from_iter(["en"].into_iter().chain(LANGUAGES.iter().map(|it| it.0)));

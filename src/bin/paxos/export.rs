@@ -134,7 +134,11 @@ impl Request {
             None => {}
         }
         read_after(&self.source, &|text| match Authoring::language_of(text) {
-            Some(tag) if self.lang.is_none() && !is_english => select(&tag),
+            Some(tag)
+                if self.lang.is_none() && !is_english && paxos_locales::find(&tag).is_ok() =>
+            {
+                select(&tag)
+            }
             _ => Ok(()),
         })
     }

@@ -9,7 +9,7 @@ use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
 use paxos_playground::scenario::sniff::is_text_script;
 use paxos_playground::scenario::suggest::hint;
-use paxos_playground::scenario::text::Compiled;
+use paxos_playground::scenario::text::{Compiled, language_in};
 use paxos_playground::scenario::{Authoring, BUILT_IN, Scenario, built_in, limits};
 use paxos_program::{ProgramFile, is_program};
 
@@ -72,6 +72,11 @@ fn read_source(
     }
     let text = String::from_utf8_lossy(&bytes);
     prepare(&text).map_err(|why| error_message(&why))?;
+    let warn =
+        |why: &dyn std::fmt::Display| errors().line(format_args!("paxos: warning: {name}: {why}"));
+    if let Some(warning) = language_warning(&text) {
+        warn(&warning)?;
+    }
     if is_program(&name, &text) {
         let file = ProgramFile::parse(if name == "-" { "program" } else { &name }, &text);
         return Ok(Source::Program(Box::new(
@@ -80,6 +85,9 @@ fn read_source(
     }
     if is_text_script(&name, &text) {
         let compiled = Compiled::of(&text);
+        for warning in &compiled.warnings {
+            warn(warning)?;
+        }
         if let Some(error) = compiled.error {
             return Err(error_message(&error));
         }
@@ -103,10 +111,17 @@ fn read_source(
     }
     let scenario = Scenario::from_bytes(&bytes).map_err(|why| error_message(&why))?;
     if let Some(warning) = scenario.setup.ignored_setting() {
-        errors().line(format_args!("paxos: warning: {name}: {warning}"))?;
+        warn(&warning)?;
     }
     let authoring = Authoring::parse(&text).map_err(|why| error_message(&why))?;
     Ok(Source::Scenario(Box::new((scenario, authoring))))
+}
+
+/// Returns a warning if a script or a scenario names a language that has no translation.
+fn language_warning(text: &str) -> Option<String> {
+    let why = paxos_locales::find(&Authoring::language_of(text)?).err()?;
+    let place = language_in(text).map_or_else(String::new, |(line, _)| format!("Line {line}: "));
+    Some(format!("{place}{why}. Labels are in English by default."))
 }
 
 /// Opens a file as a stream of UTF-8, decompressing gzip and decoding UTF-16. `-` is standard input.

@@ -5,7 +5,7 @@ const { createHash } = require('node:crypto');
 const { readFileSync } = require('node:fs');
 
 // @ts-expect-error: script/site/node.mjs generates this file during the build.
-const { findLanguage, inLanguage, requireLanguage } = require('../catalogs.cjs');
+const { findLanguage, inLanguage, requireLanguage, warningsOf } = require('../catalogs.cjs');
 const loadCore = require('../core.cjs');
 const { FOLDER, publish } = require('./publish.cjs');
 
@@ -80,14 +80,14 @@ function located(problem, source, { file, line: reported = 0 }) {
 }
 
 /**
- * Returns the language of a figure. Only that of its page may lack a translation.
+ * Returns the language of a figure. Only the option `lang` must have a translation.
  * @param {string} source
  * @param {RenderOptions} options
  */
 function languageOf(source, options) {
   try {
     const chosen = options.lang === undefined ? undefined : requireLanguage(options.lang);
-    return requireLanguage(loadCore().language_of(source) ?? chosen ?? findLanguage(options.pageLang) ?? 'en');
+    return findLanguage(loadCore().language_of(source)) ?? chosen ?? findLanguage(options.pageLang) ?? 'en';
   } catch (error) {
     throw located(/** @type {Error} */ (error), source, options);
   }
@@ -107,6 +107,9 @@ function render(source, options) {
   const base = options.base ?? (outDir === undefined ? undefined : '/');
   const folder = base === undefined ? undefined : `${base.replace(/\/?$/, '/')}${FOLDER}/`;
   const core = loadCore();
+  for (const { line, message } of warningsOf(core, source)) {
+    console.warn(located({ line, message: `Warning: ${message}` }, source, options).message);
+  }
   let figure;
   try {
     if (core.is_program('', source)) {

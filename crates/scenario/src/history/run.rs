@@ -66,6 +66,8 @@ pub struct Run<P: Protocol = Any> {
     shows_table: bool,
     /// The view that an author has chosen, unless `source` names it.
     view: Option<View>,
+    /// The language tag of the scenario's file, which a file keeps and a link does not.
+    lang: Option<String>,
     /// The text script that the scenario is compiled from.
     source: Option<Arc<str>>,
     /// The cached positions at which playback pauses for a note of the narration, or else of the scenario.
@@ -239,6 +241,7 @@ impl<P: Protocol> Run<P> {
             source: None,
             shows_table,
             view: None,
+            lang: None,
             stops: OnceLock::new(),
             values: Vec::new(),
             branches: vec![Branch::first()],

@@ -11,7 +11,7 @@ use super::{Narration, Scenario, ScenarioError, View, json, limits};
 /// With more acceptors than this, the ballot table is off by default.
 const MAX_TABLE_ROWS: usize = 14;
 
-/// The fields `narration`, `table` and `view` of a scenario file.
+/// The fields `narration`, `table`, `view` and `lang` of a scenario file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Authoring {
     /// The author's notes.
@@ -20,6 +20,8 @@ pub struct Authoring {
     pub table: Option<bool>,
     /// The view, which overrides that of `source`.
     pub view: Option<View>,
+    /// The language tag of a scenario file. A text script has its own, in `source`.
+    pub lang: Option<String>,
     /// The text script that the scenario is compiled from, as last typed. Links keep it, and JSON files do not.
     pub source: Option<Arc<str>>,
 }
@@ -48,10 +50,12 @@ impl Authoring {
         let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
         let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
         let root = Field::root(file, &tree);
-        if let Ok(field) = root.peek("lang") {
-            field.text(limits::LANGUAGE)?;
-        }
         Ok(Self {
+            lang: root
+                .peek("lang")
+                .ok()
+                .map(|field| field.text(limits::LANGUAGE).map(String::from))
+                .transpose()?,
             source: None,
             narration: root
                 .peek("narration")
@@ -95,15 +99,16 @@ impl Authoring {
         self.view.or_else(|| view_in(self.source.as_deref()?))
     }
 
-    /// Returns the language tag in the text script, if it has one.
+    /// Returns the language tag that the author has chosen, here or in the text script.
     pub fn language(&self) -> Option<String> {
-        language_in(self.source.as_deref()?)
+        let typed = self.source.as_deref().and_then(language_in);
+        typed.map(|(_, tag)| tag).or(self.lang.clone())
     }
 
     /// Returns the language tag in a text script or a scenario file. Its catalog must be set before the file is read.
     pub fn language_of(file: &str) -> Option<String> {
         if is_script(file) {
-            return language_in(file);
+            return language_in(file).map(|(_, tag)| tag);
         }
         let tree = json::parse(file).ok()?;
         let root = Field::root(file, &tree);

@@ -102,6 +102,7 @@ pub fn read(from: &mut Reader) -> Authoring {
         narration: (!has_no_notes).then_some(narration),
         table: (is_on || is_off).then_some(is_on),
         source: has_source.then(|| from.text().into()),
+        lang: None,
         view: has_view.then(|| from.listed(&View::ALL)).flatten(),
     }
 }

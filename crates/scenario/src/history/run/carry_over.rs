@@ -62,6 +62,7 @@ impl<P: Protocol> Run<P> {
         (run.id, run.next_branch) = (self.id, self.next_branch);
         run.narration.clone_from(&self.narration);
         (run.shows_table, run.view) = (self.shows_table, self.view);
+        run.lang.clone_from(&self.lang);
         run.undone = Vec::from_iter(self.undone.iter().map(|it| Undone {
             from: moved(it.from),
             ..it.clone()

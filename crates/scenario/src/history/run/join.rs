@@ -129,6 +129,7 @@ impl Run {
             narration: self.narration.take(),
             shows_table: self.shows_table,
             view: self.view,
+            lang: self.lang.clone(),
             source: self.source.take(),
             ..again
         };

@@ -62,6 +62,7 @@ impl<P: Protocol + 'static> Run<P> {
         mirror.run.narration.clone_from(&self.narration);
         mirror.run.source.clone_from(&self.source);
         (mirror.run.shows_table, mirror.run.view) = (self.shows_table, self.view);
+        mirror.run.lang.clone_from(&self.lang);
         Ok(mirror.run)
     }
 

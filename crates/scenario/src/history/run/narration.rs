@@ -38,6 +38,7 @@ impl<P: Protocol> Run<P> {
             narration: self.narration().cloned(),
             table: Some(self.shows_table),
             view: self.view,
+            lang: self.lang.clone(),
             source: self.source.clone(),
         }
     }
@@ -47,6 +48,7 @@ impl<P: Protocol> Run<P> {
     pub fn set_authoring(&mut self, authoring: Authoring) {
         self.shows_table = authoring.table.unwrap_or(self.shows_table);
         self.view = authoring.view.or(self.view);
+        self.lang = authoring.lang.or(self.lang.take());
         self.source = authoring.source.or(self.source.take());
         self.set_narration(authoring.narration);
     }

@@ -92,15 +92,19 @@ pub(super) fn advised(mut error: String, advice: &str) -> String {
 
 /// Says that `word` is not `what`, and suggests one of the `known` words or else lists them.
 pub(super) fn unknown(word: &str, what: Term, known: &[&str]) -> String {
+    mismatch(word, what, meant(word, known), known)
+}
+
+/// Returns the known word that a mistyped one resembles.
+pub(super) fn meant<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     let other_case = known
         .iter()
         .copied()
         .find(|known| known.eq_ignore_ascii_case(word));
     let similar = |word: &str| closest(word, known.iter().copied());
-    let meant = other_case
+    other_case
         .or(similar(word))
-        .or(similar(&word.to_ascii_lowercase()));
-    mismatch(word, what, meant, known)
+        .or(similar(&word.to_ascii_lowercase()))
 }
 
 /// Finds a word among the `known` ones, or lists them, nearest first.
@@ -111,14 +115,19 @@ pub(super) fn position(word: &str, what: Term, known: &[&str]) -> Checked<usize>
     {
         return Ok(found);
     }
+    Err(mismatch(word, what, None, &nearest_first(word, known)))
+}
+
+/// Sorts the `known` words by how much they resemble a mistyped one.
+pub(super) fn nearest_first<'a>(word: &str, known: &[&'a str]) -> Vec<&'a str> {
     let typed = shorten(&word.to_ascii_lowercase(), limits::NAME);
     let mut nearest = known.to_vec();
     nearest.sort_by_cached_key(|name| {
         let edits = strsim::osa_distance(&typed, name);
         let is_far = !name.contains(&typed) && edits > typed.len() / 3;
-        u64::from(is_far) << 32 | edits as u64
+        (is_far, edits)
     });
-    Err(mismatch(word, what, None, &nearest))
+    nearest
 }
 
 /// Explains an invalid line if it has a word for something that text leaves out. `is_name` excludes processes' names.

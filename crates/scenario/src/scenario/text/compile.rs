@@ -7,13 +7,17 @@ use crate::simulation::{Millis, Setup};
 
 use super::caption::{describe, opening};
 use super::expectation::{check, expire};
-use super::lines::{LineError, lines, typed_lines};
+use super::lines::{LineError, check_size, lines, typed_lines};
 use super::rehearsal::{Performance, Rehearsal, is_request};
+use super::repair::{Repair, RepairKind, punctuation, rewordings};
 use super::script::Script;
 use super::statement::{Action, Statement};
 
 /// The line of a note that is yet to be typed.
 pub const EMPTY_NOTE: &str = "note: ";
+
+/// The most replacements that are tried for a wrong line. Each compiles the script again.
+const MAX_REPAIRS: usize = 16;
 
 /// A script, compiled up to its first error.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +30,8 @@ pub struct Compiled {
     pub error: Option<LineError>,
     /// The expectations that do not hold where they stand.
     pub missed: Vec<LineError>,
+    /// The lines that work, but may not be read as they were meant.
+    pub warnings: Vec<LineError>,
 }
 
 /// A caption. Generated ones are written last, because a later line can change how a ballot is shown.
@@ -46,18 +52,30 @@ impl Compiled {
 
     /// Like [`Compiled::of`], but leaves the captions of actions empty. The model checker's download needs none.
     pub fn without_captions(text: &str) -> Self {
-        Self::captioned_by(text, |_, _, _| String::new())
+        Self::captioned_by(text, no_caption)
     }
 
     fn captioned_by(text: &str, describe: Describe) -> Self {
         let script = Script::read(text);
+        let mut compiled = Self::of_script(&script, describe);
+        if let Some(problem) = compiled.error.as_mut().or(compiled.missed.first_mut()) {
+            add_working_line(problem, &script, text);
+        }
+        compiled
+    }
+
+    fn of_script(script: &Script, describe: Describe) -> Self {
         let mut compiled = Self {
             scenario: Scenario::new(Setup::default(), Vec::new()),
             lines: Vec::new(),
             error: None,
             missed: Vec::new(),
+            warnings: script.warnings.clone(),
         };
-        compiled.error = compiled.compile(&script, describe).err().or(script.error);
+        compiled.error = compiled
+            .compile(script, describe)
+            .err()
+            .or(script.error.clone());
         compiled
     }
 
@@ -89,7 +107,7 @@ impl Compiled {
             .min()
             .unwrap_or(usize::MAX);
         let last = lines(text)
-            .map(|(number, _)| number)
+            .map(|line| line.number)
             .take_while(|&number| number < next)
             .last();
         let mut extended = String::new();
@@ -182,6 +200,44 @@ impl Compiled {
         }
         Ok(())
     }
+}
+
+/// Adds a line to an error that works in place of the wrong one, if one is found.
+fn add_working_line(problem: &mut LineError, script: &Script, text: &str) {
+    if check_size(text).is_err() {
+        return;
+    }
+    let number = problem.line;
+    let Some(wrong) = lines(text).find(|line| line.number == number) else {
+        return;
+    };
+    let mut repairs = punctuation(&wrong.text);
+    if script.error.as_ref() == Some(problem) {
+        repairs.extend(rewordings(&wrong.text, &script.setup));
+    }
+    let works = |Repair { line, kind }: &Repair| {
+        let lines = typed_lines(text).map(|(at, typed)| if at == number { line } else { typed });
+        let script = Script::read(&Vec::from_iter(lines).join("\n"));
+        if script
+            .error
+            .as_ref()
+            .is_some_and(|error| error.line <= number)
+        {
+            return false;
+        }
+        let Compiled { error, missed, .. } = Compiled::of_script(&script, no_caption);
+        // A corrected expectation is what the author meant, even if it is false.
+        let is_missed =
+            *kind != RepairKind::Correction && missed.iter().any(|miss| miss.line == number);
+        error.is_none_or(|error| error.line > number) && !is_missed
+    };
+    if let Some(repair) = repairs.into_iter().take(MAX_REPAIRS).find(works) {
+        problem.why = repair.explain(&problem.why);
+    }
+}
+
+fn no_caption(_: &Action, _: &Performance, _: &Rehearsal) -> String {
+    String::new()
 }
 
 fn caption_of(action: &Action, performance: &Performance, rehearsal: &Rehearsal) -> String {

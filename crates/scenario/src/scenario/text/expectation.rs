@@ -13,7 +13,7 @@ use super::caption::{in_slot, listed, named, number, vote_text};
 use super::dialect::{Dialect, Placed};
 use super::names::process;
 use super::rehearsal::Rehearsal;
-use super::statement::{Claim, Expectation};
+use super::statement::{Claim, Expectation, ExpectedValue};
 use super::words::Checked;
 
 /// Whether a valid expectation holds, or else what is true instead.
@@ -31,9 +31,9 @@ pub(super) fn check(
     let cluster = &rehearsal.cluster;
     Ok(match expectation {
         Expectation::Chosen { slot, value } if rehearsal.setup.protocol.has_log() => {
-            chosen_in_log(*slot, value.as_deref(), rehearsal)
+            chosen_in_log(*slot, value.as_ref(), rehearsal)
         }
-        Expectation::Chosen { value, .. } => chosen(value.as_deref(), rehearsal).map(|()| {
+        Expectation::Chosen { value, .. } => chosen(value.as_ref(), rehearsal).map(|()| {
             let text = cluster
                 .chosen()
                 .map(|vote| cluster.text(vote.value).clone());
@@ -67,13 +67,13 @@ pub(super) fn expire(expect: &mut Expect) {
 }
 
 /// Returns whether a written value means this one. The no-op has several spellings.
-fn means(written: &str, value: Value, rehearsal: &Rehearsal) -> bool {
-    let (cluster, letters) = (&rehearsal.cluster, written.replace(['-', '_'], ""));
+fn means(written: &ExpectedValue, value: Value, rehearsal: &Rehearsal) -> bool {
+    let (cluster, letters) = (&rehearsal.cluster, written.text.replace(['-', '_'], ""));
     let is_no_op = rehearsal.setup.protocol.has_log() && value == NOOP;
-    **cluster.text(value) == *written
+    written.matches(cluster.text(value))
         || is_no_op
             && letters.eq_ignore_ascii_case("noop")
-            && !cluster.values().contains(&written.into())
+            && !cluster.values().contains(&written.text.as_str().into())
 }
 
 fn violation(expected: Option<Invariant>, rehearsal: &Rehearsal) -> Verdict {
@@ -94,12 +94,11 @@ fn violation(expected: Option<Invariant>, rehearsal: &Rehearsal) -> Verdict {
     }
 }
 
-fn chosen(expected: Option<&str>, rehearsal: &Rehearsal) -> Verdict {
+fn chosen(expected: Option<&ExpectedValue>, rehearsal: &Rehearsal) -> Verdict {
     let (cluster, names) = (&rehearsal.cluster, rehearsal.names());
-    let tallies = cluster
-        .votes_cast()
-        .iter()
-        .filter(|tally| expected == Some(cluster.text(tally.vote.value)));
+    let tallies = cluster.votes_cast().iter().filter(|tally| {
+        expected.is_some_and(|value| value.matches(cluster.text(tally.vote.value)))
+    });
     let best = tallies
         .map(|tally| cluster.quorums().votes().count(&tally.voted_by))
         .max();
@@ -131,8 +130,8 @@ fn unmet(expected: &str, actual: &str) -> String {
     t!("{expected}, but {actual}.")
 }
 
-fn expected_choice(value: Option<&str>, slot: Option<u32>) -> String {
-    match (value.map(shown), slot) {
+fn expected_choice(value: Option<&ExpectedValue>, slot: Option<u32>) -> String {
+    match (value.map(|value| shown(&value.text)), slot) {
         (None, None) => t!("expected nothing to be chosen").into(),
         (None, Some(slot)) => t!("expected nothing to be chosen in slot {slot}"),
         (Some(value), None) => t!("expected {value} to be chosen"),
@@ -151,7 +150,11 @@ fn order_advice(rehearsal: &Rehearsal) -> String {
 }
 
 /// Checks what is chosen in one slot, or without a slot, in any.
-fn chosen_in_log(slot: Option<u32>, expected: Option<&str>, rehearsal: &Rehearsal) -> Verdict {
+fn chosen_in_log(
+    slot: Option<u32>,
+    expected: Option<&ExpectedValue>,
+    rehearsal: &Rehearsal,
+) -> Verdict {
     let cluster = &rehearsal.cluster;
     let slots = slot.map_or_else(|| 1..=chosen_log(cluster).len() as u32, |slot| slot..=slot);
     let mut votes = slots.flat_map(|slot| {
@@ -173,12 +176,12 @@ fn chosen_in_log(slot: Option<u32>, expected: Option<&str>, rehearsal: &Rehearsa
     })
 }
 
-fn log(commands: &[Option<String>], rehearsal: &Rehearsal) -> Verdict {
+fn log(commands: &[Option<ExpectedValue>], rehearsal: &Rehearsal) -> Verdict {
     let length = commands.len().max(chosen_log(&rehearsal.cluster).len());
     (0..length).try_for_each(|index| {
         chosen_in_log(
             Some(index as u32 + 1),
-            commands.get(index).and_then(Option::as_deref),
+            commands.get(index).and_then(Option::as_ref),
             rehearsal,
         )
     })
@@ -242,7 +245,7 @@ fn claimed(acceptor: ProcessId, claim: &Claim, rehearsal: &Rehearsal) -> Checked
             (stored.promised() == ballot, expected, actual)
         }
         Claim::Voted { slot, value, .. } => {
-            voted(&name, votes, *slot, value.as_deref(), ballot, rehearsal)
+            voted(&name, votes, *slot, value.as_ref(), ballot, rehearsal)
         }
         Claim::Rejected(_) => {
             let mut rejections = rehearsal
@@ -278,7 +281,7 @@ fn voted(
     name: &str,
     mut votes: Vec<Placed>,
     slot: Option<u32>,
-    value: Option<&str>,
+    value: Option<&ExpectedValue>,
     ballot: Option<Ballot>,
     rehearsal: &Rehearsal,
 ) -> (bool, String, String) {
@@ -290,7 +293,7 @@ fn voted(
             .filter(|(_, vote)| ballot.is_none_or(|it| it == vote.ballot));
         votes.any(|(_, vote)| means(value, vote.value, rehearsal))
     });
-    let vote = value.map(|value| in_slot(shown(value), slot));
+    let vote = value.map(|value| in_slot(shown(&value.text), slot));
     let expected = match (vote, ballot.map(|it| names.ballot_text(it)), slot) {
         (Some(vote), Some(ballot), _) => {
             t!("expected {name} to have voted for {vote} in ballot {ballot}")

@@ -47,25 +47,44 @@ pub(super) fn typed_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     (1..).zip(lines.flat_map(|line| line.split('\r')))
 }
 
-/// Iterates over the cleaned lines with their numbers, without blank lines, comments and [wrappers](is_wrapper).
-pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, String)> {
+/// A line without what an editor or a web page has added.
+pub(super) struct Line {
+    /// The number, from 1.
+    pub number: usize,
+    pub text: String,
+    /// The list marker that stood directly before the text, and so may be a part of its first word.
+    pub marker: String,
+}
+
+/// Iterates over the cleaned lines, without blank lines, comments and [wrappers](is_wrapper).
+pub(super) fn lines(text: &str) -> impl Iterator<Item = Line> {
     typed_lines(text).filter_map(|(number, line)| {
         let line = normalized(line);
-        let mut line = line.trim();
-        while let Some(rest) = after_marker(line) {
-            line = rest;
+        let line = line.trim();
+        let mut text = line;
+        while let Some(rest) = after_marker(text) {
+            text = rest;
         }
-        let is_skipped = line.is_empty() || is_comment(line) || is_wrapper(line);
-        (!is_skipped).then(|| (number, line.into()))
+        let marker = line[..line.len() - text.len()]
+            .rsplit(char::is_whitespace)
+            .next();
+        let is_skipped = text.is_empty() || is_comment(text) || is_wrapper(text);
+        (!is_skipped).then(|| Line {
+            number,
+            text: text.into(),
+            marker: marker.unwrap_or_default().into(),
+        })
     })
 }
 
 /// Returns a test for whether a caption is the text of one of a script's `note` lines.
 pub(crate) fn is_note_in(script: &str) -> impl Fn(&str) -> bool {
-    let notes = Vec::from_iter(lines(script).filter(|(_, line)| head(line).0 == "note"));
+    let notes = Vec::from_iter(lines(script).filter(|line| head(&line.text).0 == "note"));
     move |caption| {
         let caption = normalized(caption);
-        notes.iter().any(|(_, line)| head(line).1 == caption.trim())
+        notes
+            .iter()
+            .any(|line| head(&line.text).1 == caption.trim())
     }
 }
 
@@ -80,8 +99,8 @@ pub fn check_size(text: &str) -> Result<(), LineError> {
             .take(limits::TEXT_FILE)
             .filter(|&byte| byte == b'\n');
         breaks.take(limits::TEXT_LINES).count() + 1
-    } else if let Some((line, _)) = lines(text).nth(limits::TEXT_LINES) {
-        line
+    } else if let Some(line) = lines(text).nth(limits::TEXT_LINES) {
+        line.number
     } else {
         return Ok(());
     };

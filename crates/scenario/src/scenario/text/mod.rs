@@ -13,7 +13,7 @@
 //!
 //! `lines`, `words`, `names` and `syntax` read the text, and `script` derives its cluster. A `rehearsal` then tries
 //! each action on the real protocol, which it knows only through `dialect`. `writer` goes the other way, and uses a
-//! rehearsal to check each line that it writes.
+//! rehearsal to check each line that it writes. `warnings` and `repair` only add to what the author is told.
 
 mod advice;
 mod caption;
@@ -23,10 +23,13 @@ mod expectation;
 mod label;
 mod lines;
 mod names;
+mod range;
 mod rehearsal;
+mod repair;
 mod script;
 mod statement;
 mod syntax;
+mod warnings;
 mod words;
 mod writer;
 
@@ -36,9 +39,10 @@ pub use caption::describe;
 pub use compile::{Compiled, EMPTY_NOTE, recaption};
 pub(crate) use lines::is_note_in;
 pub use lines::{LineError, check_size, is_wrapper};
+pub use script::warnings_in;
 pub use statement::SERVER;
-pub use syntax::is_script;
-pub(crate) use syntax::{language_in, view_in};
+pub(crate) use syntax::view_in;
+pub use syntax::{is_script, language_in};
 pub(crate) use writer::Transcript;
 
 /// The script that a new author starts from: the second case in Ongaro and Ousterhout’s Paxos lecture.

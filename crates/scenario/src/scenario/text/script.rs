@@ -1,15 +1,18 @@
 //! Reads a whole text script, and derives its cluster from its settings and proposals.
 
+use std::collections::BTreeMap;
+
 use crate::base::{ProcessId, Roles, t};
 use crate::scenario::limits;
-use crate::simulation::{ProcessSpec, Setup, as_read, is_name};
+use crate::simulation::{ProcessSpec, Setup, is_name};
 
 use super::advice::{advised, shown};
-use super::lines::{LineError, check_size, lines};
-use super::names::{check_process_count, process};
+use super::lines::{Line, LineError, check_size, lines};
+use super::names::{Scope, Spelling, process};
+use super::range::check_process_count;
 use super::statement::{Action, Setting, Statement};
-use super::syntax::parse;
-use super::words::{ARROW, BAR, Checked, head, split};
+use super::syntax::{Remarks, parse, parse_alone};
+use super::words::{Checked, head, quoted};
 
 /// A script, read up to its first invalid line.
 #[derive(Default)]
@@ -18,9 +21,16 @@ pub(super) struct Script {
     /// The statements, with their lines.
     pub statements: Vec<(usize, Statement)>,
     pub error: Option<LineError>,
+    pub warnings: Vec<LineError>,
+    spellings: Vec<Spelling>,
     has_actions: bool,
     /// Whether the script declares who may propose. Otherwise a process joins by proposing.
     declares_proposers: bool,
+}
+
+/// Returns a script's warnings without running it.
+pub fn warnings_in(text: &str) -> Vec<LineError> {
+    Script::read(text).warnings
 }
 
 impl Script {
@@ -29,6 +39,8 @@ impl Script {
         script.error = check_size(text)
             .and_then(|()| script.read_lines(text))
             .err();
+        script.check_names();
+        script.warn_of_repeated_commands();
         script
     }
 
@@ -44,32 +56,94 @@ impl Script {
 
     fn read_lines(&mut self, text: &str) -> Result<(), LineError> {
         let lines = Vec::from_iter(lines(text));
-        // The protocol decides how the other lines are read, wherever it stands among them.
-        for (_, line) in lines.iter().filter(|(_, line)| head(line).0 == "protocol") {
-            if let Ok(Statement::Setting(Setting::Protocol(protocol))) = parse(line, &self.setup) {
+        // The protocol decides which lines are valid, wherever it stands among them.
+        for line in lines.iter().filter(|line| head(&line.text).0 == "protocol") {
+            let statement = parse_alone(line, &mut Remarks::default());
+            if let Ok(Statement::Setting(Setting::Protocol(protocol))) = statement {
                 self.setup.protocol = protocol;
             }
         }
-        let is_used = |name: &str| lines.iter().any(|(_, line)| uses(line, name));
-        for &(line, ref text) in &lines {
-            let statement = parse(text, &self.setup)
-                .and_then(|statement| self.add(&statement, &is_used).map(|()| statement));
-            self.statements
-                .push((line, statement.map_err(|why| LineError { line, why })?));
+        for line in &lines {
+            self.read_line(line).map_err(|why| LineError {
+                line: line.number,
+                why,
+            })?;
         }
         self.acceptors()
             .map(drop)
             .map_err(|why| LineError { line: 1, why })
     }
 
-    fn add(&mut self, statement: &Statement, is_used: &dyn Fn(&str) -> bool) -> Checked<()> {
+    fn read_line(&mut self, line: &Line) -> Checked<()> {
+        let scope = Scope {
+            setup: &self.setup,
+            spellings: &self.spellings,
+        };
+        let mut remarks = Remarks::default();
+        let statement = parse(line, scope, &mut remarks)?;
+        self.add(&statement)?;
+        let line = line.number;
+        self.statements.push((line, statement));
+        self.spellings.extend(remarks.spellings);
+        self.warnings.extend(
+            remarks
+                .warnings
+                .into_iter()
+                .map(|why| LineError { line, why }),
+        );
+        Ok(())
+    }
+
+    /// Ends the script at the first line that names an unknown process. A proposer may join after such a line.
+    fn check_names(&mut self) {
+        let unknown = self.statements.iter().find_map(|&(line, ref statement)| {
+            let why = statement
+                .names()
+                .iter()
+                .find_map(|name| process(&self.setup, name).err())?;
+            Some(LineError { line, why })
+        });
+        if let Some(error) = unknown {
+            self.statements.retain(|&(line, _)| line < error.line);
+            self.error = Some(error);
+        }
+    }
+
+    /// Warns of each command that an earlier line has proposed, because servers identify a command by its text.
+    fn warn_of_repeated_commands(&mut self) {
+        if !self.setup.protocol.has_log() {
+            return;
+        }
+        let mut first_lines = BTreeMap::new();
+        for &(line, ref statement) in &self.statements {
+            let Statement::Action(Action::Start {
+                value: Some(command),
+                ..
+            }) = statement
+            else {
+                continue;
+            };
+            let earlier = *first_lines.entry(command).or_insert(line);
+            if earlier < line {
+                let why = t!(
+                    "{command} repeats the command of line {earlier}, so the servers treat it as a retry. To issue it again, add a suffix, as in {renamed}.",
+                    command = shown(command),
+                    renamed = quoted(&format!("{command} #2"))
+                );
+                self.warnings.push(LineError { line, why });
+            }
+        }
+        self.warnings.sort_by_key(|warning| warning.line);
+    }
+
+    fn add(&mut self, statement: &Statement) -> Checked<()> {
         match statement {
             Statement::Setting(_) if self.has_actions => {
                 Err(t!(
                     "processes, quorums and rules are fixed within a run, so move this line above the first action."
                 ).into())
             }
-            Statement::Setting(setting) => self.set(setting, is_used),
+            Statement::Setting(setting) => self.set(setting),
             Statement::Action(action) => {
                 self.acceptors()?;
                 self.has_actions = true;
@@ -99,24 +173,11 @@ impl Script {
         }
     }
 
-    fn set(&mut self, setting: &Setting, is_used: &dyn Fn(&str) -> bool) -> Checked<()> {
+    fn set(&mut self, setting: &Setting) -> Checked<()> {
         match setting {
             Setting::Protocol(protocol) if *protocol == self.setup.protocol => {}
             Setting::Protocol(_) => return Err(t!("a script has one protocol.").into()),
-            Setting::Processes {
-                roles,
-                names,
-                doubtful,
-            } => {
-                if let Some(word) = doubtful
-                    .first()
-                    .filter(|_| !doubtful.iter().any(|word| is_used(word)))
-                {
-                    return Err(t!(
-                        "{word} does not look like a name. List each process by name, as in “acceptors A B C”, and start a comment with #. If it is a name or a part of one, put the name in quotation marks.",
-                        word = shown(word)
-                    ));
-                }
+            Setting::Processes { roles, names } => {
                 self.declares_proposers |= roles.proposer;
                 for name in names {
                     self.grant(name, *roles)?;
@@ -149,7 +210,7 @@ impl Script {
             spec.roles = spec.roles.and(roles);
             return Ok(());
         }
-        if !is_name(name) || as_read(name) != name {
+        if !is_name(name) {
             return Err(t!(
                 "{word} is not a name: use up to {limit} visible characters and single spaces.",
                 word = shown(name),
@@ -176,24 +237,4 @@ impl Script {
         }
         self.grant(name, Roles::PROPOSER)
     }
-}
-
-/// Returns whether a line has a word where only a process can stand.
-fn uses(line: &str, name: &str) -> bool {
-    let is_prose = ["title", "note"].contains(&&*head(line).0);
-    let words = if is_prose || !line.contains(name) {
-        Vec::new()
-    } else {
-        split(line).unwrap_or_default()
-    };
-    let has_arrow = words.iter().any(|word| word.key == ARROW);
-    let mut places = (0..words.len()).filter(|&at| words[at].text == name);
-    places.any(|at| {
-        at == 0
-            || [ARROW, BAR, "crash", "restart", "partition", "expect"]
-                .contains(&&*words[at - 1].key)
-            || has_arrow
-                && at + 1 == words.len()
-                && !["round", "slot"].contains(&&*words[at - 1].key)
-    })
 }

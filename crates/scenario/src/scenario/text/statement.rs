@@ -33,14 +33,27 @@ pub(super) enum Statement {
     Nothing,
 }
 
+impl Statement {
+    /// Returns the processes that the statement refers to.
+    pub fn names(&self) -> Vec<&String> {
+        match self {
+            Self::Action(Action::Deliver(arrow)) => arrow
+                .senders
+                .iter()
+                .chain(&arrow.receivers)
+                .flatten()
+                .collect(),
+            Self::Action(Action::Partition(sides)) => sides.iter().flatten().collect(),
+            Self::Action(Action::Crash(names) | Action::Restart(names))
+            | Self::Expect(Expectation::Acceptors(names, _)) => names.iter().collect(),
+            _ => Vec::new(),
+        }
+    }
+}
+
 pub(super) enum Setting {
     Protocol(ProtocolName),
-    Processes {
-        roles: Roles,
-        names: Vec<String>,
-        /// The names that may be something else. They count only if another line uses one of them.
-        doubtful: Vec<String>,
-    },
+    Processes { roles: Roles, names: Vec<String> },
     Quorums([u16; 2]),
     Break(Vec<AnyMutation>),
 }
@@ -78,13 +91,26 @@ pub(super) enum Fault {
     Twice,
 }
 
+/// A value in an expectation.
+pub(super) struct ExpectedValue {
+    pub text: String,
+    /// The other values that it may mean, because punctuation at the end of a value is not always a part of it.
+    pub alternatives: Vec<String>,
+}
+
+impl ExpectedValue {
+    pub fn matches(&self, text: &str) -> bool {
+        self.text == text || self.alternatives.iter().any(|other| other == text)
+    }
+}
+
 /// A claim about the run so far. A value or ballot of `None` stands for `nothing`.
 pub(super) enum Expectation {
     Chosen {
         slot: Option<u32>,
-        value: Option<String>,
+        value: Option<ExpectedValue>,
     },
-    Log(Vec<Option<String>>),
+    Log(Vec<Option<ExpectedValue>>),
     Violation(Option<Invariant>),
     /// A claim about each of these acceptors.
     Acceptors(Vec<String>, Claim),
@@ -94,7 +120,7 @@ pub(super) enum Claim {
     Promised(Option<Label>),
     Voted {
         slot: Option<u32>,
-        value: Option<String>,
+        value: Option<ExpectedValue>,
         label: Option<Label>,
     },
     Rejected(Option<Label>),

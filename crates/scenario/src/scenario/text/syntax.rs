@@ -1,4 +1,4 @@
-//! Parses one line of a text script. The processes that earlier lines have declared decide whether a word is a name.
+//! Parses one line of a text script.
 
 use crate::base::i18n::{full_stop, translate};
 use crate::base::{Roles, is_blank, t};
@@ -10,29 +10,64 @@ use super::advice::{
     NEEDS_LOG, NO_FAST_ROUNDS, Term, advised, left_out, position, shown, unknown_line,
 };
 use super::label::Label;
-use super::lines::lines;
-use super::names::{doubtful, name, names, process};
+use super::lines::{Line, lines};
+use super::names::{Reading, Scope, Spelling, names_of, process};
 use super::statement::{
-    Action, Arrow, Claim, Expectation, Fault, Setting, Statement, declarations,
+    Action, Arrow, Claim, Expectation, ExpectedValue, Fault, Setting, Statement, declarations,
 };
-use super::words::{ARROW, BAR, Checked, KEYWORDS, VERBS, Word, head, keys, split};
+use super::warnings;
+use super::words::{
+    ARROW, BAR, CLAIMS, Checked, Form, KEYWORDS, LOG_VERBS, VERBS, Word, arguments, head, keys,
+    split,
+};
 
-const CLAIMS: [&str; 4] = ["promised", "voted", "accepted", "rejected"];
+/// What a line says about the names and the value that it introduces.
+#[derive(Default)]
+pub(super) struct Remarks {
+    pub warnings: Vec<String>,
+    pub spellings: Vec<Spelling>,
+}
+
+impl Remarks {
+    /// Lets later lines repeat a word as it was typed.
+    fn remember(&mut self, word: &Word, read: &str) {
+        if word.typed != read {
+            let (typed, read) = (word.typed.clone(), read.into());
+            self.spellings.push(Spelling { typed, read });
+        }
+    }
+
+    /// Remembers how a word was read, and warns if that is not how it was typed.
+    fn introduce(&mut self, word: &Word, read: &str) {
+        self.remember(word, read);
+        self.warnings
+            .extend(warnings::respelled(word, &[read.into()]));
+    }
+}
+
+/// Parses a line as if it were the first of its script.
+pub(super) fn parse_alone(line: &Line, remarks: &mut Remarks) -> Checked<Statement> {
+    let scope = Scope {
+        setup: &Setup::default(),
+        spellings: &[],
+    };
+    parse(line, scope, remarks)
+}
 
 /// Returns whether a text is meant as a script, even if its first line has a typo.
 pub fn is_script(text: &str) -> bool {
-    let mut lines = lines(text).map(|(_, line)| line);
-    let setup = Setup::default();
-    let is_statement = |line: &str| {
-        line.len() <= limits::TEXT_FILE && (parse(line, &setup).is_ok() || is_arrow(line))
+    let mut lines = lines(text);
+    let is_statement = |line: &Line| {
+        line.text.len() <= limits::TEXT_FILE
+            && (parse_alone(line, &mut Remarks::default()).is_ok() || is_arrow(&line.text))
     };
     lines.next().is_some_and(|first| {
-        let (word, rest) = head(&first);
+        let (word, rest) = head(&first.text);
         if KEYWORDS.contains(&&*word) {
             return !rest.starts_with('=') || is_statement(&first);
         }
-        let is_plain =
-            first.starts_with(char::is_alphanumeric) && !first.contains(['=', '(', '{', ';']);
+        let is_plain = first.text.starts_with(char::is_alphanumeric)
+            && !(first.text.trim_end_matches(';')).contains(['=', '(', '{', ';']);
         is_plain && (is_statement(&first) || lines.next().is_some_and(|next| is_statement(&next)))
     })
 }
@@ -40,11 +75,11 @@ pub fn is_script(text: &str) -> bool {
 /// Returns whether a line has a message and an arrow, whichever processes it names.
 fn is_arrow(line: &str) -> bool {
     let is_start = |pair: &[&str]| VERBS.contains(&pair[0]) && pair[1] == ARROW;
-    split(line).is_ok_and(|words| keys(&words).windows(2).any(is_start))
+    split(line, Form::Action).is_ok_and(|words| keys(&words).windows(2).any(is_start))
 }
 
-pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
-    let (keyword, rest) = head(line);
+pub(super) fn parse(line: &Line, scope: Scope, remarks: &mut Remarks) -> Checked<Statement> {
+    let ((keyword, rest), protocol_name) = (head(&line.text), scope.setup.protocol);
     let prose = |limit: usize, statement: fn(String) -> Statement| match rest.chars().count() {
         0 => Ok(Statement::Nothing),
         length if length > limit => Err(t!(
@@ -52,89 +87,95 @@ pub(super) fn parse(line: &str, setup: &Setup) -> Checked<Statement> {
         )),
         _ => Ok(statement(rest.into())),
     };
-    let words = match &*keyword {
-        "title" => return prose(limits::TITLE, Statement::Title),
-        "note" => return prose(limits::TEXT, Statement::Note),
-        _ => split(rest.strip_prefix('=').unwrap_or(rest))?,
-    };
-    let roles = declarations(setup.protocol)
-        .into_iter()
-        .find(|it| it.0 == keyword);
-    if let Some((_, roles)) = roles {
-        return processes(roles, &words, setup).map(Statement::Setting);
+    let words = |form| arguments(&line.text, form);
+    let mut declarations = declarations(protocol_name).into_iter();
+    if let Some((_, roles)) = declarations.find(|(name, _)| *name == keyword) {
+        return processes(roles, &words(Form::Names)?, scope, remarks).map(Statement::Setting);
     }
-    let has_verb = words.iter().any(|word| VERBS.contains(&&*word.key));
+    // The later keywords are names if a verb follows.
+    let has_verb = || {
+        let words = split(&line.text, Form::Action).unwrap_or_default();
+        words.iter().any(|word| VERBS.contains(&&*word.key))
+    };
     Ok(match &*keyword {
-        "quorums" | "quorum" => Statement::Setting(quorums(&words)?),
-        "break" => Statement::Setting(broken_rules(&words, setup.protocol)?),
-        "crash" => Statement::Action(Action::Crash(names(&words, setup)?)),
-        "restart" => Statement::Action(Action::Restart(names(&words, setup)?)),
-        "expect" => Statement::Expect(expectation(words, setup)?),
-        "protocol" if !has_verb => Statement::Setting(protocol(&words)?),
-        "view" if !has_verb => match view(&words)? {
-            view if view.suits(Some(View::of_votes(setup.protocol))) => Statement::Nothing,
+        "title" => prose(limits::TITLE, Statement::Title)?,
+        "note" => prose(limits::TEXT, Statement::Note)?,
+        "quorums" | "quorum" => Statement::Setting(quorums(&words(Form::Clause)?)?),
+        "break" => Statement::Setting(broken_rules(&words(Form::Names)?, protocol_name)?),
+        "crash" => Statement::Action(Action::Crash(scope.names(&words(Form::Names)?)?)),
+        "restart" => Statement::Action(Action::Restart(scope.names(&words(Form::Names)?)?)),
+        "expect" => Statement::Expect(expectation(words(Form::Clause)?, scope)?),
+        "protocol" if !has_verb() => Statement::Setting(protocol(&words(Form::Names)?)?),
+        "view" if !has_verb() => match view(&line.text)? {
+            view if view.suits(Some(View::of_votes(protocol_name))) => Statement::Nothing,
             view => return Err(full_stop(&view.requirement())),
         },
-        "lang" if !has_verb => language(words)
+        "lang" if !has_verb() => language(&line.text)
             .map(|_| Statement::Nothing)
             .ok_or(t!("write one language tag, as in “lang: zh”."))?,
-        "partition" if !has_verb => Statement::Action(partition(&words, setup)?),
+        "partition" if !has_verb() => Statement::Action(partition(&words(Form::Sides)?, scope)?),
         _ => {
-            let explain = |why| {
-                let is_name = |word: &str| setup.id_of(word).is_some();
-                split(line)
-                    .ok()
-                    .and_then(|words| left_out(&words, &is_name))
-                    .unwrap_or(why)
+            let mut words = split(&line.text, Form::Action)?;
+            if let Some(first) = words.first_mut() {
+                first.add_prefix(&line.marker);
+            }
+            let advice = || {
+                let words = split(&line.text, Form::Action).ok()?;
+                left_out(&words, &|word| scope.setup.id_of(word).is_some())
             };
-            Statement::Action(action(split(line)?, setup).map_err(explain)?)
+            Statement::Action(action(words, scope, remarks).map_err(|why| advice().unwrap_or(why))?)
         }
     })
 }
 
-fn view(words: &[Word]) -> Checked<View> {
-    let names = View::ALL.map(View::name);
-    position(&keys(words).join(" "), Term::View, &names).map(|index| View::ALL[index])
+fn view(line: &str) -> Checked<View> {
+    let words = arguments(line, Form::Names)?;
+    let name = Vec::from_iter(words.iter().map(|word| &*word.text)).join(" ");
+    position(&name, Term::View, &View::ALL.map(View::name)).map(|index| View::ALL[index])
 }
 
 /// Returns the view that a script's last valid `view` line names.
 pub(crate) fn view_in(script: &str) -> Option<View> {
-    let named = lines(script).filter_map(|(_, line)| {
-        let (keyword, rest) = head(&line);
-        let rest = (keyword == "view").then(|| rest.strip_prefix('=').unwrap_or(rest))?;
-        view(&split(rest).ok()?).ok()
-    });
-    named.last()
+    let named = lines(script).filter(|line| head(&line.text).0 == "view");
+    named.filter_map(|line| view(&line.text).ok()).last()
 }
 
-fn language(mut words: Vec<Word>) -> Option<String> {
-    let is_tag = |word: &Word| {
-        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-        (2..=limits::LANGUAGE).contains(&word.text.len())
-            && word.text.bytes().all(is_allowed)
-            && !VERBS.contains(&&*word.key)
-    };
-    let word = words.pop().filter(|word| words.is_empty() && is_tag(word));
-    Some(word?.text)
+fn language(line: &str) -> Option<String> {
+    let [word] = <[Word; 1]>::try_from(arguments(line, Form::Names).ok()?).ok()?;
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
+    let is_tag = (2..=limits::LANGUAGE).contains(&word.text.len())
+        && word.text.bytes().all(is_allowed)
+        && !VERBS.contains(&&*word.key);
+    is_tag.then_some(word.text)
 }
 
-/// Returns the tag in a script's first valid `lang` line. `www/embed.js` finds the same.
-pub(crate) fn language_in(script: &str) -> Option<String> {
-    lines(script).find_map(|(_, line)| {
-        let (keyword, rest) = head(&line);
-        let rest = (keyword == "lang").then(|| rest.strip_prefix('=').unwrap_or(rest))?;
-        language(split(rest).ok()?)
-    })
+/// Returns the number of a script's first valid `lang` line, and its tag. `www/embed.js` finds the same.
+pub fn language_in(script: &str) -> Option<(usize, String)> {
+    let mut named = lines(script).filter(|line| head(&line.text).0 == "lang");
+    named.find_map(|line| Some((line.number, language(&line.text)?)))
 }
 
-fn processes(roles: Roles, words: &[Word], setup: &Setup) -> Checked<Setting> {
-    let names = names(words, setup)?;
-    let doubtful = doubtful(words, &names, setup);
-    Ok(Setting::Processes {
-        roles,
-        names,
-        doubtful,
-    })
+fn processes(
+    roles: Roles,
+    words: &[Word],
+    scope: Scope,
+    remarks: &mut Remarks,
+) -> Checked<Setting> {
+    if let [first, ..] = words
+        && first.key == "are"
+    {
+        return Err(t!(
+            "{word} is not a name. List only names here, and start a comment with #.",
+            word = shown(&first.text)
+        ));
+    }
+    let items = scope.items(words, true)?;
+    for item in items.iter().filter(|item| item.reading == Reading::New) {
+        remarks.remember(&item.words[0], &item.names[0]);
+    }
+    remarks.warnings = warnings::declaration(words, &items, roles);
+    let names = names_of(&items);
+    Ok(Setting::Processes { roles, names })
 }
 
 fn protocol(words: &[Word]) -> Checked<Setting> {
@@ -182,24 +223,21 @@ fn broken_rules(words: &[Word], protocol: ProtocolName) -> Checked<Setting> {
     }
 }
 
-fn partition(words: &[Word], setup: &Setup) -> Checked<Action> {
+fn partition(words: &[Word], scope: Scope) -> Checked<Action> {
     let sides = words.split(|word| [BAR, "/"].contains(&&*word.key));
-    let sides = sides.map(|side| names(side, setup)).collect::<Checked<_>>();
-    let advice = t!("Write the sides as in “partition P A | B C”.");
-    sides
-        .map(Action::Partition)
-        .map_err(|why| advised(why, advice))
+    let sides = sides.map(|side| scope.names(side));
+    sides.collect::<Checked<_>>().map(Action::Partition)
 }
 
-fn names_or_all(words: &[Word], setup: &Setup) -> Checked<Option<Vec<String>>> {
+fn names_or_all(words: &[Word], scope: Scope) -> Checked<Option<Vec<String>>> {
     (keys(words) != ["all"])
-        .then(|| names(words, setup))
+        .then(|| scope.names(words))
         .transpose()
 }
 
-fn value(words: &[Word]) -> Checked<String> {
+fn value(words: &[Word]) -> Checked<&Word> {
     match words {
-        [word] if !is_blank(&word.text) => Ok(word.text.clone()),
+        [word] if !is_blank(&word.text) => Ok(word),
         [] | [_] => Err(t!("the value is missing.").into()),
         [_, extra, ..] => Err(t!(
             "unexpected {word} after the value. Put a value with spaces in quotation marks, and write a round as “in round 3”.",
@@ -243,7 +281,23 @@ fn take_slot(words: &mut Vec<Word>, setup: &Setup) -> Checked<Option<u32>> {
     Ok(Some(slot))
 }
 
-fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
+/// Reads a value in an expectation. It means a proposal that was typed or read as it is typed or read.
+fn expected(word: &Word, scope: Scope) -> ExpectedValue {
+    let respelled = scope
+        .spellings
+        .iter()
+        .filter(|spelling| spelling.typed == word.typed);
+    let alternatives = respelled
+        .map(|spelling| &spelling.read)
+        .chain([&word.typed]);
+    ExpectedValue {
+        text: word.text.clone(),
+        alternatives: alternatives.cloned().collect(),
+    }
+}
+
+fn expectation(mut words: Vec<Word>, scope: Scope) -> Checked<Expectation> {
+    let setup = scope.setup;
     let slot = take_slot(&mut words, setup)?;
     let chosen = |value| Expectation::Chosen { slot, value };
     let claim = keys(&words)
@@ -257,8 +311,8 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
                 "“expect chosen” takes no round. To check one, write “expect A B voted x in round 3”."
             ).into());
         }
-        (["chosen", ..], _) => chosen(Some(value(&words[1..])?)),
-        ([_, "chosen"], _) => chosen(Some(value(&words[..1])?)),
+        (["chosen", ..], _) => chosen(Some(expected(value(&words[1..])?, scope))),
+        ([_, "chosen"], _) => chosen(Some(expected(value(&words[..1])?, scope))),
         (["no", "violation"], _) if slot.is_none() => Expectation::Violation(None),
         (["violation", _], _) if slot.is_none() => {
             let known = Vec::from_iter(setup.protocol.invariants().iter());
@@ -269,7 +323,7 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
         }
         (_, Some(at)) => {
             let rest = words.split_off(at + 1);
-            Expectation::Acceptors(names(&words, setup)?, acceptor_claim(rest, slot)?)
+            Expectation::Acceptors(scope.names(&words)?, acceptor_claim(rest, slot, scope)?)
         }
         (["log", ..], _) if !setup.protocol.has_log() => return Err(translate(NEEDS_LOG).into()),
         (["log", ..], _) if slot.is_none() => {
@@ -277,7 +331,7 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
             Expectation::Log(
                 words[1..]
                     .iter()
-                    .map(|word| (!is_gap(word)).then(|| word.text.clone()))
+                    .map(|word| (!is_gap(word)).then(|| expected(word, scope)))
                     .collect(),
             )
         }
@@ -291,7 +345,7 @@ fn expectation(mut words: Vec<Word>, setup: &Setup) -> Checked<Expectation> {
 }
 
 /// Parses a claim about an acceptor, from its verb on.
-fn acceptor_claim(mut words: Vec<Word>, slot: Option<u32>) -> Checked<Claim> {
+fn acceptor_claim(mut words: Vec<Word>, slot: Option<u32>, scope: Scope) -> Checked<Claim> {
     let verb = words.remove(0).key;
     if ["voted", "accepted"].contains(&&*verb) {
         let label = take_label(&mut words)?;
@@ -300,6 +354,7 @@ fn acceptor_claim(mut words: Vec<Word>, slot: Option<u32>) -> Checked<Claim> {
             ["for", _, ..] => Some(value(&words[1..])?),
             _ => Some(value(&words)?),
         };
+        let value = value.map(|word| expected(word, scope));
         return Ok(Claim::Voted { slot, value, label });
     }
     let label = match (&keys(&words)[..], slot) {
@@ -319,22 +374,28 @@ fn acceptor_claim(mut words: Vec<Word>, slot: Option<u32>) -> Checked<Claim> {
     })
 }
 
-/// Returns the kind of message that a word names. Only a log has the messages for catching up.
-fn kind(word: &Word, setup: &Setup) -> Option<Kind> {
-    let catching_up = [Kind::Ask, Kind::Tell].into_iter();
-    let catching_up =
-        catching_up.filter(|_| setup.protocol.has_log() && setup.id_of(&word.text).is_none());
+/// Returns the kind of message that a verb names.
+fn kind(verb: &Word) -> Option<Kind> {
     let mut kinds = ProtocolName::Paxos
         .kinds()
         .iter()
+        .chain(&[Kind::Ask, Kind::Tell]);
+    kinds
+        .find(|kind| kind.name() == verb.key.strip_suffix('s').unwrap_or(&verb.key))
         .copied()
-        .chain(catching_up);
-    kinds.find(|kind| kind.name() == word.key.strip_suffix('s').unwrap_or(&word.key))
 }
 
-fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
-    let is_verb = |word: &Word| VERBS.contains(&&*word.key) || kind(word, setup).is_some();
-    let Some(at) = subject.iter().position(is_verb) else {
+/// Returns the position of a line's verb. The verbs of a log can also be names, so the last before the arrow counts.
+fn verb_position(words: &[Word]) -> Option<usize> {
+    let keys = keys(words);
+    keys.iter().position(|key| VERBS.contains(key)).or_else(|| {
+        let before_arrow = keys.split(|key| *key == ARROW).next()?;
+        before_arrow.iter().rposition(|key| LOG_VERBS.contains(key))
+    })
+}
+
+fn action(mut subject: Vec<Word>, scope: Scope, remarks: &mut Remarks) -> Checked<Action> {
+    let Some(at) = verb_position(&subject) else {
         return match keys(&subject)[..] {
             ["heal"] | ["heal", "all" | "partition"] => Ok(Action::Heal),
             ["heal", ..] => Err(t!(
@@ -352,11 +413,14 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
             word = shown(&verb.key)
         ));
     }
-    if let Some(kind) = kind(&verb, setup) {
-        return arrow(&subject, kind, rest, setup).map(Action::Deliver);
+    if LOG_VERBS.contains(&&*verb.key) && !scope.setup.protocol.has_log() {
+        return Err(translate(NEEDS_LOG).into());
+    }
+    if let Some(kind) = kind(&verb) {
+        return arrow(&subject, kind, rest, scope).map(Action::Deliver);
     }
     let label = take_label(&mut rest)?;
-    if take_slot(&mut rest, setup)?.is_some() {
+    if take_slot(&mut rest, scope.setup)?.is_some() {
         return Err(t!(
             "the leader picks the slot, so leave it out here. An arrow can name it, as in “S1 accept slot 2 -> S2”."
         ).into());
@@ -370,23 +434,29 @@ fn action(mut subject: Vec<Word>, setup: &Setup) -> Checked<Action> {
                 verb = shown(&verb.key)
             ));
         }
-        ("crashes", _) => return names(&subject, setup).map(Action::Crash),
-        ("restarts", _) => return names(&subject, setup).map(Action::Restart),
+        ("crashes", _) => return scope.names(&subject).map(Action::Crash),
+        ("restarts", _) => return scope.names(&subject).map(Action::Restart),
         _ => None,
     };
-    let proposer = match &subject[..] {
-        [word] if word.key.is_empty() || setup.id_of(&word.text).is_some() => word.text.clone(),
-        [word] => name(&word.text, false)?,
-        _ => return Err(t!("a line starts one ballot, so name one proposer.").into()),
+    let [word] = &subject[..] else {
+        return Err(t!("a line starts one ballot, so name one proposer.").into());
     };
+    let proposer = scope.name(word)?;
+    if scope.known(word).is_none() {
+        remarks.introduce(word, &proposer);
+    }
+    if let Some(value) = value {
+        remarks.introduce(value, &value.text);
+    }
     Ok(Action::Start {
         proposer,
-        value,
+        value: value.map(|word| word.text.clone()),
         label,
     })
 }
 
-fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Checked<Arrow> {
+fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, scope: Scope) -> Checked<Arrow> {
+    let setup = scope.setup;
     let (label, slot) = (take_label(&mut rest)?, take_slot(&mut rest, setup)?);
     if slot.is_some() && ![Kind::Accept, Kind::Accepted, Kind::Tell].contains(&kind) {
         return Err(t!(
@@ -394,7 +464,7 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
             message = kind.title()
         ));
     }
-    let senders = names_or_all(subject, setup)?;
+    let senders = names_or_all(subject, scope)?;
     for sender in senders.iter().flatten() {
         let advice = if kind.is_answer() {
             ""
@@ -404,13 +474,14 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
         process(setup, sender).map_err(|why| advised(why, advice))?;
     }
     let (mut fault, mut has_replies) = (None, true);
-    while let Some(last) = rest.last().filter(|last| setup.id_of(&last.text).is_none()) {
-        let has_comma = last.follows_comma;
+    while let Some(last) = rest.last() {
+        let has_comma = last.follows_comma();
         let length = match (&keys(&rest)[..], fault) {
             ([.., "no", "reply" | "replies"], _) => {
                 has_replies = false;
                 2
             }
+            _ if scope.known(last).is_some() => break,
             ([.., "reply" | "replies", "lost" | "twice"], _) => {
                 return Err(t!(
                     "end this line with “no reply”, and give the reply a line such as “A promise -> P lost”."
@@ -436,7 +507,7 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
     let receivers = after_arrow(&rest, kind)?;
     if let Some(word) = receivers
         .iter()
-        .find(|it| ["lost", "twice"].contains(&&*it.key) && setup.id_of(&it.text).is_none())
+        .find(|word| ["lost", "twice"].contains(&&*word.key) && scope.known(word).is_none())
     {
         return Err(two_groups(&word.key));
     }
@@ -445,7 +516,7 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
         kind,
         label,
         slot,
-        receivers: names_or_all(receivers, setup)?,
+        receivers: names_or_all(receivers, scope)?,
         fault,
         has_replies,
     })
@@ -454,7 +525,7 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, setup: &Setup) -> Ch
 /// Refuses a list such as `A B, C lost`, in which the fault seems to apply to only some receivers.
 fn check_one_group(words: &[Word], follows_comma: bool, fault: &str) -> Checked<()> {
     let later = words.get(2..).unwrap_or_default();
-    match later.iter().any(|word| word.follows_comma) && !follows_comma {
+    match later.iter().any(Word::follows_comma) && !follows_comma {
         true => Err(two_groups(fault)),
         false => Ok(()),
     }

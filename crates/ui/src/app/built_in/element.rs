@@ -183,9 +183,12 @@ fn read(text: &str) -> Result<(Scenario, Authoring), String> {
     }
     // The id of a built-in scenario is one word.
     if text.trim().contains(char::is_whitespace) {
-        let scenario = Compiled::of(text)
-            .checked()
-            .map_err(|error| error.to_string())?;
+        let compiled = Compiled::of(text);
+        // These are for the author, not for the readers of the post.
+        for warning in &compiled.warnings {
+            web_sys::console::warn_1(&format!("paxos-playground: {warning}").into());
+        }
+        let scenario = compiled.checked().map_err(|error| error.to_string())?;
         return Ok((scenario, Authoring::of_script(text.trim())));
     }
     let found = built_in(text).map(|scenario| (scenario, Authoring::default()));

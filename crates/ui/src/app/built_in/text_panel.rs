@@ -15,9 +15,11 @@ use crate::app::widgets::buttons::{button, close_button, manual_link, press};
 use crate::app::widgets::dialog::open;
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
-use crate::scenario::text::is_wrapper;
+use crate::scenario::text::{LineError, is_wrapper};
 use crate::scenario::{EventNote, Narration};
 
+/// The most warnings that are listed at once. The lines of all are underlined.
+const MAX_WARNINGS: usize = 3;
 /// An example of each kind of line, with its meaning.
 const REFERENCE: [(&str, &str); 21] = [
     (
@@ -166,8 +168,9 @@ pub fn TextPanel(TextPanelProps { page, dispatch }: &TextPanelProps) -> Html {
                     onclick={press(dispatch, open(Dialog::Share), None)}>{ t!("Publish") }</button>
                 { close_button(t!("Close the text").into(), close) }
             </header>
-            { editor(page, dispatch, &text, playing, problem.map(|problem| problem.line)) }
+            { editor(page, dispatch, &text, playing, problem.map(|problem| problem.line), &compiled.warnings) }
             <p id="script-status" role="status" class={classes!(problem.map(|_| "wrong"))}>{ status }</p>
+            { warnings(&compiled.warnings) }
             if let Some(typed) = page.earlier_source() { { way_back(&typed, dispatch) } }
             <details>
                 <summary>{ t!("Reference") }</summary>
@@ -185,7 +188,9 @@ fn editor(
     text: &str,
     playing: Option<usize>,
     wrong: Option<usize>,
+    warnings: &[LineError],
 ) -> Html {
+    let is_doubtful = |number| warnings.iter().any(|warning| warning.line == number);
     let (typing, moving, page) = (dispatch.clone(), dispatch.clone(), page.clone());
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
@@ -211,6 +216,7 @@ fn editor(
     let line = |(number, line): (usize, &str)| {
         let class = classes!(
             (playing == Some(number)).then_some("playing"),
+            is_doubtful(number).then_some("doubtful"),
             (wrong == Some(number)).then_some("faulty")
         );
         html! { <div {class}>{ line }</div> }
@@ -218,12 +224,17 @@ fn editor(
     html! {
         <div class="script-lines" translate="no">
             <div aria-hidden="true">{ for (1..).zip(text.split('\n')).map(line) }</div>
-            <textarea aria-label={t!("The run as text")} aria-describedby="script-status" aria-invalid={wrong.is_some().to_string()}
+            <textarea aria-label={t!("The run as text")} aria-describedby="script-status script-warnings" aria-invalid={wrong.is_some().to_string()}
                 placeholder={"acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B"} value={text.to_owned()}
                 spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
                 {oninput} {onkeyup} onclick={follow_caret.reform(Event::from)} />
         </div>
     }
+}
+
+fn warnings(warnings: &[LineError]) -> Html {
+    let item = |warning: &LineError| html! { <li>{ t!("Warning: {warning}") }</li> };
+    html! { <ul id="script-warnings" aria-live="polite">{ for warnings.iter().take(MAX_WARNINGS).map(item) }</ul> }
 }
 
 fn has_more_than_words(narration: &Narration) -> bool {

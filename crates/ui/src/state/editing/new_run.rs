@@ -186,6 +186,7 @@ impl Page {
             narration: narration.filter(|_| !leaves_notes),
             table,
             view: None,
+            lang: None,
             source: source.filter(|_| edit.is_some()),
         });
         self.feedback.live_region = edit.as_deref().unwrap_or_default().into();

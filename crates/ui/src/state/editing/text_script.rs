@@ -165,6 +165,7 @@ impl Page {
             narration: None,
             table: old.authoring().changed_table(old.scenario()),
             view: None,
+            lang: None,
             source: Some(text),
         });
         self.reveal_view(old.view());

@@ -5,9 +5,10 @@ use crate::protocol::ProtocolName;
 use crate::scenario::limits;
 use crate::simulation::{Fact, PrepareTo, Setup};
 
-use super::super::names::{doubtful, quote_name};
+use super::super::names::quote_name;
+use super::super::script::warnings_in;
 use super::super::statement::declarations;
-use super::super::words::{quoted, split};
+use super::super::words::quoted;
 use super::transcript::{Transcript, Written};
 
 /// Returns the setup that the text describes: the run's own, with a broken rule for any crashes that erase a disk.
@@ -133,15 +134,14 @@ pub(super) fn settings(setup: &Setup) -> Vec<String> {
 
 /// Declares processes, unless there are none.
 pub(super) fn declaration(keyword: &str, processes: &[ProcessId], setup: &Setup) -> Option<String> {
-    let names = Vec::from_iter(processes.iter().map(|&id| setup.spec(id).name.to_string()));
-    let list =
-        |quote: fn(&str) -> String| Vec::from_iter(names.iter().map(|name| quote(name))).join(" ");
-    let is_clear = split(&list(quote_name))
-        .is_ok_and(|words| doubtful(&words, &names, &Setup::default()).is_empty());
-    (!names.is_empty()).then(|| {
-        format!(
-            "{keyword} {}",
-            list(if is_clear { quote_name } else { quoted })
-        )
-    })
+    if processes.is_empty() {
+        return None;
+    }
+    let line = |quote: fn(&str) -> String| {
+        let names = processes.iter().map(|&id| quote(&setup.spec(id).name));
+        format!("{keyword} {}", Vec::from_iter(names).join(" "))
+    };
+    let plain = line(quote_name);
+    let is_clear = warnings_in(&plain).is_empty();
+    Some(if is_clear { plain } else { line(quoted) })
 }

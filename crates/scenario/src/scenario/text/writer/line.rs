@@ -3,7 +3,7 @@
 use super::super::label::Label;
 use super::super::names::quote_name;
 use super::super::statement::{Action, Arrow, Fault};
-use super::super::words::{quote, quoted, split};
+use super::super::words::{Form, quote, quoted, split};
 
 fn list(names: &[String]) -> String {
     Vec::from_iter(names.iter().map(|name| quote_name(name))).join(" ")
@@ -13,8 +13,8 @@ fn in_round(label: &Option<Label>) -> String {
     label
         .as_ref()
         .map_or_else(String::new, |Label { text, .. }| {
-            let is_plain =
-                split(text).is_ok_and(|words| matches!(&words[..], [word] if word.text == *text));
+            let is_plain = split(text, Form::Action)
+                .is_ok_and(|words| matches!(&words[..], [word] if word.text == *text));
             format!(
                 " in round {}",
                 if is_plain { text.clone() } else { quoted(text) }
