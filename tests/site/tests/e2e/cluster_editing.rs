@@ -95,6 +95,14 @@ fn each_role_can_be_added() {
     });
 }
 
+/// Stores the center and the width of the dragged icon just before it is dropped.
+const RECORD_GHOST: &str = "window.ghost = null;
+    new MutationObserver(() => {
+        const box = document.querySelector('.ghost .sign > *')?.getBoundingClientRect();
+        if (box) window.ghost = [box.x + box.width / 2, box.y + box.height / 2, box.width];
+    }).observe(document.querySelector('.palette'), { subtree: true, childList: true, attributes: true });
+    return null";
+
 #[test]
 fn process_dragged_from_the_palette_lands_at_the_pointer() {
     browser_test(async |page| {
@@ -108,8 +116,14 @@ fn process_dragged_from_the_palette_lands_at_the_pointer() {
             let before = page.processes().await;
             let spot = page.free_spot().await;
             let palette = page.position_of_button(&format!("Add {role}")).await;
+            page.eval::<()>(RECORD_GHOST).await;
             page.drag(pointer, palette, spot).await;
             let process = wait_for_new_process(&page, &before).await;
+            let [x, y, width] = page.eval::<[f64; 3]>("return window.ghost").await;
+            assert!(
+                Point { x, y }.distance(spot) < TOLERANCE && (24.0..=64.0).contains(&width),
+                "the dragged icon is {width} px wide at {x}, {y}, and the pointer at {spot:?}"
+            );
             assert!(
                 page.with_role(role).await.contains(&process),
                 "{process} is a {role}"

@@ -146,7 +146,9 @@ pub fn Palette(props: &PaletteProps) -> Html {
     let ghost = handlers.drag.borrow().filter(Drag::is_far).map(|drag| {
         // Center the icon on the pointer.
         let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
-        html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
+        // An icon fills the SVG element around it, whose size only attributes can set.
+        let [x, y, size] = [x, y, SIGN].map(|pixels| (pixels as i32).to_string());
+        html! { <svg class="ghost"><svg {x} {y} width={size.clone()} height={size}>{ sign(drag.roles) }</svg></svg> }
     });
     let offered = props.page.profile().palette;
     html! {
