@@ -93,6 +93,32 @@ fn an_element_with_a_view_shows_the_whole_diagram() {
 }
 
 #[test]
+fn an_element_grows_to_fit_a_tall_diagram_and_its_controls() {
+    browser_test(async |page| {
+        let ballots = "\nP retries\nP prepare -> all\nP accept -> A".repeat(5);
+        let script = SCRIPT.replace("accept -> A B", "accept -> A") + &ballots;
+        for controls in ["minimal", "none"] {
+            let post = format!(
+                "<!doctype html><title>Post</title><script src='{}embed.js'></script>
+                <paxos-playground view=sequence controls={controls}>{script}</paxos-playground>",
+                page.base_url()
+            );
+            let blog = Blog::serve(post, None).await;
+            page.visit(&blog.url()).await;
+            page.enter_embed(0).await;
+            let fits = "[...document.querySelectorAll('paxos-diagram, .figure > .bar')].every(part =>
+                part.getBoundingClientRect().bottom <= innerHeight && part.scrollHeight <= part.clientHeight + 1)";
+            wait_for(
+                &page,
+                &format!("{CHART}?.querySelector('svg') && innerHeight > 700 && {fits}"),
+            )
+            .await;
+            page.leave_frame().await;
+        }
+    });
+}
+
+#[test]
 fn a_figure_with_a_view_is_complete_and_then_steps() {
     browser_test(async |page| {
         page.open("?scenario=hello").await;

@@ -32,7 +32,7 @@ use std::rc::Rc;
 
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlElement, MessageEvent, Window};
+use web_sys::{Element, HtmlElement, MessageEvent, ResizeObserver, Window};
 use yew::prelude::*;
 
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
@@ -213,7 +213,14 @@ impl Host {
             host.on_message(event.unchecked_ref())
         });
         let host = self.clone();
-        on_window("resize", move |_| host.send_height());
+        // The content can grow without a rendering, as when a diagram has loaded.
+        let resized = Closure::<dyn Fn()>::new(move || host.send_height()).into_js_value();
+        if let (Ok(observer), Some(content)) = (
+            ResizeObserver::new(resized.unchecked_ref()),
+            find("#playground"),
+        ) {
+            observer.observe(&content);
+        }
         // This message has nothing private, so any origin may receive it.
         let here = object([("paxos", 1.into()), ("here", true.into())]);
         let _ = around.post_message(&here, "*");
@@ -314,15 +321,19 @@ impl Host {
     /// and no spare room below the caption.
     fn send_height(&self) {
         let lowest = || {
-            let stage = find::<Element>(".figure :is(.log-stage, svg.stage, .absent)")?;
             let whole = find::<Element>(".figure")?;
-            let least = pixels(&stage, "min-height")?;
-            let spare = find(".figure > .below")
-                .and_then(|caption| pixels(&caption, "margin-bottom"))
+            // A diagram does not stretch.
+            let stretch = match find::<Element>(".figure :is(.log-stage, svg.stage, .absent)") {
+                Some(stage) => {
+                    stage.get_bounding_client_rect().height() - pixels(&stage, "min-height")?
+                }
+                None => 0.0,
+            };
+            let spare = find(".figure > .below, .figure.none > paxos-diagram")
+                .and_then(|last| pixels(&last, "margin-bottom"))
                 .unwrap_or_default();
-            let height = stage.get_bounding_client_rect().height();
             let all = f64::from(whole.scroll_height()) + 2.0;
-            Some((all - height - spare + least).ceil())
+            Some((all - stretch - spare).ceil())
         };
         if let Some(height) = lowest().filter(|&height| height != self.height.get()) {
             // Before the greeting nothing is sent, so do not remember the height as reported.
