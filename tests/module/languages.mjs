@@ -46,6 +46,20 @@ test('a script in a language without a translation gives English and a warning',
   assert.deepEqual([others, new Cluster(CHINESE).warnings], [[], []]);
 });
 
+test('the command and the plugins print warnings with their lines, and succeed', ({ mock }) => {
+  const value = `lang: tlh\n${SCRIPT.replace('proposes x', 'proposes x.')}`;
+  const args = ['export', '-', '--as', 'text'];
+  const { status, stderr } = spawnSync('node_modules/.bin/paxos-playground', args, { input: value, encoding: 'utf8' });
+  assert.equal(status, 0);
+  assert.match(stderr, /^.*warning: -: Line 1: there is no translation.*\n.*warning: -: Line 3: “x.”.*\n$/);
+
+  const warn = mock.method(console, 'warn', () => {});
+  const fence = { type: 'code', lang: 'paxos', value, position: { start: { line: 10 } } };
+  remark()({ type: 'root', children: [fence] }, { data: {}, path: 'post.md' });
+  const printed = warn.mock.calls.map(call => call.arguments[0]).join('\n');
+  assert.match(printed, /^post.md:11: Warning: there is no translation.*\npost.md:13: Warning: “x.”.*$/);
+});
+
 test('the command and programs take a language', async () => {
   const args = ['export', 'hello', '--as', 'mermaid', '--lang', 'zh'];
   assert.match(spawnSync('node_modules/.bin/paxos-playground', args, { encoding: 'utf8' }).stdout, HAN);

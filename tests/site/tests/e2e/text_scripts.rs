@@ -40,7 +40,7 @@ fn typed_text_and_its_error_survive_a_reload() {
         page.clear_field("The run as text").await;
         page.type_into(
             "The run as text",
-            "servers A\nA proposes t\nA prepare -> A\nA accept -> A\ncrsh A",
+            "servers A\nA proposes t.\nA prepare -> A\nA accept -> A\ncrsh A",
         )
         .await;
         assert_eq!(page.axe_violations().await, [""; 0]);
@@ -51,7 +51,14 @@ fn typed_text_and_its_error_survive_a_reload() {
             .await;
         assert_eq!(
             status,
-            "Line 5: “crsh” is not a keyword. Did you mean “crash”?"
+            "Line 5: “crsh” is not a keyword. Did you mean “crash”? This line would work: crash A"
+        );
+        let warnings: String = page
+            .eval("return document.querySelector('#script-warnings').textContent")
+            .await;
+        assert!(
+            warnings.contains("Line 2: “t.” is read as “t”"),
+            "{warnings}"
         );
         assert_eq!(page.state().await.chosen.as_deref(), Some("t"));
     });
