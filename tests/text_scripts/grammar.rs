@@ -215,6 +215,11 @@ fn an_error_shows_a_line_that_works() {
         ("A prepare -> C (lost)", "A prepare -> C lost"),
         ("A accept (slot 1) -> C", "A accept slot 1 -> C"),
         ("partition {A} | {B, C}", "partition A | B, C"),
+        ("partition {A} {B C}", "partition A | B C"),
+        (
+            "B proposes \"f(x)\" (in round 3)",
+            "B proposes \"f(x)\" in round 3",
+        ),
         ("expect log [a]", "expect log a"),
         ("B proposes b，in round 3", "B proposes b in round 3"),
         (

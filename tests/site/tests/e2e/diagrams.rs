@@ -96,7 +96,7 @@ fn an_element_with_a_view_shows_the_whole_diagram() {
 fn an_element_grows_to_fit_a_tall_diagram_and_its_controls() {
     browser_test(async |page| {
         let ballots = "\nP retries\nP prepare -> all\nP accept -> A".repeat(5);
-        let script = SCRIPT.replace("accept -> A B", "accept -> A") + &ballots;
+        let script = SCRIPT.replace("accept -> A B", "accept -> A") + ballots.as_str();
         for controls in ["minimal", "none"] {
             let post = format!(
                 "<!doctype html><title>Post</title><script src='{}embed.js'></script>

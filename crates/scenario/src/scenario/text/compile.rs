@@ -18,6 +18,8 @@ pub const EMPTY_NOTE: &str = "note: ";
 
 /// The most replacements that are tried for a wrong line. Each compiles the script again.
 const MAX_REPAIRS: usize = 16;
+/// The most bytes in a line that is worth repeating in an error.
+const MAX_REPAIRED: usize = 500;
 
 /// A script, compiled up to its first error.
 #[derive(Clone, Debug, PartialEq)]
@@ -208,7 +210,9 @@ fn add_working_line(problem: &mut LineError, script: &Script, text: &str) {
         return;
     }
     let number = problem.line;
-    let Some(wrong) = lines(text).find(|line| line.number == number) else {
+    let Some(wrong) =
+        lines(text).find(|line| line.number == number && line.text.len() <= MAX_REPAIRED)
+    else {
         return;
     };
     let mut repairs = punctuation(&wrong.text);

@@ -9,11 +9,9 @@ use super::advice::{advised, meant, nearest_first};
 use super::names::{is_sign, quote_name};
 use super::statement::declarations;
 use super::words::{
-    ARROW, BRACKETS, CLAIMS, COMMAS, KEYWORDS, SOFT_KEYWORDS, VERBS, head, is_reserved, quoted,
+    ARROW, BAR, BRACKETS, CLAIMS, COMMAS, KEYWORDS, SOFT_KEYWORDS, VERBS, head, is_reserved,
+    map_unquoted, quoted,
 };
-
-/// Longer lines are not corrected word by word, because each attempt compiles the script.
-const MAX_WORDS: usize = 40;
 
 /// A line to try instead of a wrong one.
 pub(super) struct Repair {
@@ -47,42 +45,69 @@ impl Repair {
 
 /// Returns the line without punctuation that reads as a part of its words.
 pub(super) fn punctuation(line: &str) -> Vec<Repair> {
-    let is_bracket = |letter: char| {
-        letter != '>'
-            && BRACKETS
-                .iter()
-                .any(|&(open, close)| letter == open || letter == close)
-    };
-    let repair = |spaced: String, cause| Repair {
-        line: Vec::from_iter(spaced.split_whitespace()).join(" "),
-        kind: RepairKind::Punctuation(cause),
-    };
-    let mut repairs = Vec::new();
-    // After the names of a declaration, brackets hold a remark rather than more names.
     let (keyword, rest) = head(line);
+    let opens = |letter: char| BRACKETS.iter().any(|&(open, _)| letter == open);
+    let closes = |letter: char| letter != '>' && BRACKETS.iter().any(|&(_, close)| letter == close);
+    let without_brackets = map_unquoted(line, |letter| {
+        if closes(letter) && keyword == "partition" {
+            return '|';
+        }
+        if opens(letter) || closes(letter) {
+            ' '
+        } else {
+            letter
+        }
+    });
+    let without_commas = map_unquoted(line, |letter| {
+        if COMMAS[1..].contains(&letter) {
+            ' '
+        } else {
+            letter
+        }
+    });
+    // After the names of a declaration, brackets hold a remark rather than more names.
     let is_declaration = declarations(ProtocolName::Paxos)
         .iter()
         .any(|(name, _)| *name == keyword);
-    if rest.starts_with(is_bracket) || line.contains(is_bracket) && !is_declaration {
-        let cause = t!("brackets are read as a part of a name or value, so leave them out here.");
-        repairs.push(repair(line.replace(is_bracket, " "), cause));
+    let has_remark = is_declaration && !rest.starts_with(opens);
+    let mut repairs = Vec::new();
+    let mut add = |changed: &str, cause| {
+        if changed != line {
+            repairs.push(Repair {
+                line: tidied(changed),
+                kind: RepairKind::Punctuation(cause),
+            });
+        }
+    };
+    if !has_remark {
+        add(
+            &without_brackets,
+            t!("brackets are read as a part of a name or value, so leave them out here."),
+        );
     }
-    if line.contains(&COMMAS[1..]) {
-        let cause = t!("a value includes any punctuation up to the next space or “,”.");
-        repairs.push(repair(line.replace(&COMMAS[1..], " "), cause));
-    }
+    add(
+        &without_commas,
+        t!("a value includes any punctuation up to the next space or “,”."),
+    );
     repairs
+}
+
+/// Removes the spaces and bars that removing punctuation has left over.
+fn tidied(line: &str) -> String {
+    let line = Vec::from_iter(line.split_whitespace()).join(" ");
+    if head(&line).0 != "partition" {
+        return line;
+    }
+    let sides = line.split(BAR).map(|side| side.trim_matches([' ', ',']));
+    Vec::from_iter(sides.filter(|side| !side.is_empty())).join(" | ")
 }
 
 /// Returns corrections of a line that could not be read, and then examples of its kind.
 pub(super) fn rewordings(line: &str, setup: &Setup) -> Vec<Repair> {
     let words = Vec::from_iter(line.split_whitespace());
-    let mut lines = Vec::new();
-    if words.len() <= MAX_WORDS {
-        lines.extend(respelled(&words, setup));
-        lines.extend(quoted_value(&words));
-        lines.extend(edited(&words));
-    }
+    let mut lines = respelled(&words, setup);
+    lines.extend(quoted_value(&words));
+    lines.extend(edited(&words));
     let lengths = (2..words.len()).rev().take(3);
     let shortened = lengths.map(|length| words[..length].join(" ").trim_end_matches(',').into());
     let examples = shortened.chain(examples(line, &words, setup));
@@ -201,7 +226,12 @@ fn examples(line: &str, words: &[&str], setup: &Setup) -> Vec<String> {
         "view" => vec!["sequence".into()],
         "lang" => vec!["en".into()],
         "expect" => vec!["nothing chosen".into(), "no violation".into()],
-        "crash" | "restart" | "partition" => names,
+        "crash" | "restart" => names,
+        "partition" => Vec::from_iter(
+            names
+                .split_first()
+                .map(|(first, others)| format!("{first} | {}", others.join(" "))),
+        ),
         _ => return action_examples(words, &names),
     };
     arguments

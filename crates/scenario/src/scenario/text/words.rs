@@ -45,6 +45,8 @@ pub(super) const CLAIMS: [&str; 4] = ["promised", "voted", "accepted", "rejected
 pub(super) const LOG_VERBS: [&str; 4] = ["ask", "tell", "asks", "tells"];
 /// The most words in a line, which is enough to list the longest log.
 const MAX_WORDS: usize = 1_000;
+/// The most bytes that are searched for the end of a quotation with other quotation marks in it.
+const MAX_NESTED: usize = 1_000;
 pub(super) const ARROW: &str = "->";
 /// The arrows that end any word. Other styles count only where an arrow belongs.
 const PLAIN_ARROWS: [&str; 4] = [ARROW, "→", "-->", "–>"];
@@ -400,12 +402,28 @@ fn unquote<'a>(text: &'a str, marks: &str) -> Option<(String, &'a str)> {
         if marks.contains(letter) {
             shortest.get_or_insert_with(|| (inside.clone(), after));
         }
-        if letter == partner {
+        if letter == partner || shortest.is_some() && inside.len() > MAX_NESTED {
             break;
         }
         inside.push(letter);
     }
     shortest
+}
+
+/// Replaces the characters that stand outside quotation marks.
+pub(super) fn map_unquoted(mut text: &str, replace: impl Fn(char) -> char) -> String {
+    let mut mapped = String::new();
+    while let Some(first) = text.chars().next() {
+        let marks = QUOTES.iter().find(|marks| marks.contains(first));
+        if let Some((_, after)) = marks.and_then(|marks| unquote(text, marks)) {
+            mapped.push_str(&text[..text.len() - after.len()]);
+            text = after;
+        } else {
+            mapped.push(replace(first));
+            text = &text[first.len_utf8()..];
+        }
+    }
+    mapped
 }
 
 /// Returns a value as one word.
