@@ -54,7 +54,7 @@ if (NPM_BUILD) {
     bundle: true,
     // Otherwise comments would name the folders of this machine.
     minifyWhitespace: true,
-    external: ['./catalogs.js', './core.cjs', './site.cjs', './program.js'],
+    external: ['./catalogs.js', './core.cjs', './files.cjs', './site.cjs', './program.js'],
     nodePaths: [join(NPM_BUILD, 'node_modules')],
   });
   chmodSync(command, 0o755);

@@ -48,6 +48,18 @@ pub fn export_source(source: &str, export: Export, seed: Option<u64>) -> Result<
     Ok(files(&export, play(source, seed)?)?)
 }
 
+/// Returns whether an export with this name and text may replace the text that was `found` in a folder.
+#[wasm_bindgen]
+pub fn is_earlier_export(found: &str, name: &str, text: &str) -> bool {
+    export::is_earlier_export(found, name, text)
+}
+
+/// Returns the text to write into a folder for an export with this name and text.
+#[wasm_bindgen]
+pub fn with_checksum(name: &str, text: &str) -> String {
+    export::with_checksum(name, text)
+}
+
 /// The figure of a source, in parts.
 #[wasm_bindgen]
 pub struct Figure(export::Figure);

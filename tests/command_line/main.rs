@@ -18,6 +18,7 @@ mod run;
 mod seeds;
 mod terminal;
 mod text_scripts;
+mod users_files;
 mod verdicts;
 
 use std::io::Write as _;

@@ -19,7 +19,7 @@ mod well_formed;
 use std::path::Path;
 
 use expect_test::expect_file;
-use paxos_playground::export::{ExportFile, Format, export};
+use paxos_playground::export::{ExportFile, Format, export, is_earlier_export, with_checksum};
 use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{BUILT_IN, Scenario, built_in};
 
@@ -31,6 +31,25 @@ fn files(played: &Played, format: Format) -> Vec<ExportFile> {
 fn export_text(played: &Played, format: Format) -> String {
     let mut files = files(played, format).into_iter();
     files.next().expect("there is a file").text
+}
+
+#[test]
+fn every_export_is_recognized_in_a_folder_but_a_scenario() {
+    for format in Format::ALL {
+        let runs =
+            sampled_runs().filter(|(_, played)| format.speaks_of(played.scenario().setup.protocol));
+        // Animations are slow, and all begin alike.
+        for (id, played) in runs.take(if format == Format::SvgAnimated {
+            1
+        } else {
+            usize::MAX
+        }) {
+            for ExportFile { name, text, .. } in export(format, &played).unwrap_or_default() {
+                let is_recognized = is_earlier_export(&with_checksum(&name, &text), &name, "");
+                assert_eq!(is_recognized, format != Format::Scenario, "{id}: {name}");
+            }
+        }
+    }
 }
 
 fn play(id: &str) -> Played {

@@ -2,7 +2,7 @@
 // @ts-check
 // The command of the npm package. The build bundles its static file handler.
 
-import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, fstatSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join, sep } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -13,6 +13,7 @@ import sirv from 'sirv';
 
 import { exportLanguage, inLanguage } from './catalogs.js';
 import loadCore from './core.cjs';
+import { closestTaken, obstacleTo, refuse } from './files.cjs';
 import { copySite, SITE } from './site.cjs';
 
 const FORMATS = ['html', 'svg', 'svg-animated', 'text', 'mermaid', 'shiviz', 'itf', 'tla', 'scenario'];
@@ -56,17 +57,13 @@ async function serve({ port }) {
 
 /** @type {(values: Values, folder: string) => void} */
 function copy(_, folder) {
-  mkdirSync(folder, { recursive: true });
-  if ((realpathSync(folder) + sep).startsWith(realpathSync(SITE) + sep)) {
+  if (folder === '') throw new Error('the name of the folder is empty');
+  const closest = closestTaken(folder);
+  if (existsSync(closest) && (realpathSync(closest) + sep).startsWith(realpathSync(SITE) + sep)) {
     throw new Error(`${folder} is inside the package; choose another folder`);
   }
-  const index = join(folder, 'index.html');
-  if (existsSync(index) && !existsSync(join(folder, 'paxos_core_bg.wasm'))) {
-    throw new Error(
-      `${index} is not the playground's, and would be overwritten; choose a folder such as ${join(folder, 'paxos')}`,
-    );
-  }
-  console.log(`Copied ${copySite(folder)} files to ${folder}.`);
+  const count = copySite(folder, `choose another folder, such as ${join(folder, 'paxos')}`);
+  console.log(`Copied ${count} files to ${folder}.`);
 }
 
 /**
@@ -112,6 +109,34 @@ async function exported(file, { as, seed, playground, view, width: typed, lang }
   return [await exportProgram(text, /** @type {any} */ (as), /** @type {any} */ (options))];
 }
 
+/** Returns whether a path leads to the input file, by whatever name or link. `-` is standard input. */
+function isInput(/** @type {string} */ path, /** @type {string} */ input) {
+  if (!existsSync(path) || (input !== '-' && !existsSync(input))) return false;
+  const source = input === '-' ? fstatSync(0, { bigint: true }) : statSync(input, { bigint: true });
+  const target = statSync(path, { bigint: true });
+  return target.isFile() && target.dev === source.dev && target.ino === source.ino;
+}
+
+/**
+ * Writes one file to `out`, or into it if it is a folder. Several files always go into a folder.
+ * @param {{ name: string, text: string }[]} files
+ * @param {string} out
+ * @param {string} input
+ */
+function write(files, out, input) {
+  const targets = files.map(file => ({ ...file, path: join(out, file.name) }));
+  const overwritten = [out, ...targets.map(({ path }) => path)].find(path => isInput(path, input));
+  if (overwritten) throw new Error(`--out would overwrite the input, ${overwritten}: choose another path`);
+  if (files.length === 1 && !(existsSync(out) && statSync(out).isDirectory())) return writeFileSync(out, files[0].text);
+  const core = loadCore();
+  const obstacles = targets.map(({ path, name, text }) =>
+    obstacleTo(path, found => core.is_earlier_export(found.toString(), name, text)),
+  );
+  refuse(obstacles, files.length === 1 ? 'name the file itself with --out' : 'choose another folder');
+  mkdirSync(out, { recursive: true });
+  for (const { path, name, text } of targets) writeFileSync(path, core.with_checksum(name, text));
+}
+
 /** @type {(values: Values, file: string) => Promise<void>} */
 async function exportFile(values, file) {
   const { as, out, seed, playground } = values;
@@ -128,9 +153,7 @@ async function exportFile(values, file) {
   });
   for (const { note } of files) if (note) console.error(`paxos-playground: ${note}`);
   if (out === undefined) return void process.stdout.write(files[0].text);
-  if (files.length > 1) mkdirSync(out, { recursive: true });
-  const isFolder = existsSync(out) && statSync(out).isDirectory();
-  for (const { name, text } of files) writeFileSync(isFolder ? join(out, name) : out, text);
+  write(files, out, file);
 }
 
 /** @type {Record<string, { run: (values: Values, operand: string) => unknown, operand?: string, options: string[] }>} */

@@ -12,7 +12,7 @@ use std::time::Instant;
 
 use paxos_playground::checker::ModelError;
 
-use super::file::{Source, read, save_scenario};
+use super::file::{Source, check_target, read, save_scenario};
 use super::options::option;
 use super::screen::print;
 use super::status::Status;
@@ -36,6 +36,11 @@ pub fn command(request: &Request) -> Result<Status, String> {
         Some(Source::Scenario(file)) => Some(file.0),
         None => None,
     };
+    check_target(
+        "scenario",
+        request.source.as_deref(),
+        request.save.as_deref(),
+    )?;
     if let Some(option) = request.program.given().next() {
         return Err(format!(
             "--{option} requires a program, as in `paxos check my.js`"

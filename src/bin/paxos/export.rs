@@ -1,7 +1,7 @@
 //! `paxos export`: runs a scenario and writes it in another tool's format.
 
 use std::ops::RangeInclusive;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use paxos_playground::base::i18n::set_catalog;
 use paxos_playground::export::{
@@ -14,6 +14,7 @@ use paxos_playground::simulation::Millis;
 use super::file::{Source, read_after};
 use super::model::ModelOptions;
 use super::options::{Parser, one_of, option, path, seed, text, time};
+use super::out::write;
 use super::program;
 use super::run::{limited, max_events};
 use super::screen::{errors, print_file};
@@ -24,6 +25,8 @@ See `paxos check --help` for details on the options for tla.
 
 The tla format has two files, a module and its configuration. --out names a directory for both and
 creates it if needed. Without --out, only the module is printed.
+
+In a directory, an export replaces only an earlier export. It never replaces its own input.
 
 Exit status:
   0    the export was written, whatever the outcome of the scenario
@@ -249,27 +252,9 @@ fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
         errors().line(format_args!("paxos: {note}"))?;
     }
     match &request.out {
-        Some(path) => write(path, files),
+        Some(path) => write(path, files, &request.source),
         None => print_file(files.first().map_or("", |file| &file.text)),
     }
-}
-
-/// Writes one file to `path`, or into it if it is a directory. Several files always go into a directory.
-fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
-    let error_message =
-        |path: &Path, why: std::io::Error| format!("--out: {}: {why}", path.display());
-    if files.len() > 1 {
-        std::fs::create_dir_all(path).map_err(|why| error_message(path, why))?;
-    }
-    let folder = path.is_dir();
-    for file in files {
-        let path = match folder {
-            true => path.join(&file.name),
-            false => path.to_owned(),
-        };
-        std::fs::write(&path, &file.text).map_err(|why| error_message(&path, why))?;
-    }
-    Ok(Status::AsExpected)
 }
 
 /// Returns the help that follows the options.

@@ -12,6 +12,7 @@ use paxos_playground::scenario::suggest::hint;
 use paxos_playground::scenario::text::Compiled;
 use paxos_playground::scenario::{Authoring, BUILT_IN, Scenario, built_in, limits};
 use paxos_program::{ProgramFile, is_program};
+use same_file::Handle;
 
 use super::screen::errors;
 
@@ -146,6 +147,36 @@ pub fn read_error(error: &io::Error) -> String {
         ErrorKind::UnexpectedEof => "the gzip file is cut off".into(),
         _ => error.to_string(),
     }
+}
+
+/// Returns whether `target` leads to the file that `source` names, by whatever name or link. `-` is standard input.
+pub fn is_input(target: &Path, source: &Path) -> bool {
+    // A handle opens its file, which could block on a pipe.
+    let handle = |path: &Path| path.is_file().then(|| Handle::from_path(path).ok())?;
+    let Some(target) = handle(target) else {
+        return false;
+    };
+    if source == Path::new("-") {
+        return Handle::stdin().is_ok_and(|input| input == target);
+    }
+    handle(source).is_some_and(|input| input == target)
+}
+
+/// Refuses to save a counterexample over the input, which is a `program` or a `scenario`, as `noun` says.
+pub fn check_target(
+    noun: &str,
+    source: Option<&Path>,
+    target: Option<&Path>,
+) -> Result<(), String> {
+    if source
+        .zip(target)
+        .is_some_and(|(source, target)| is_input(target, source))
+    {
+        return Err(format!(
+            "--save would overwrite the {noun}: choose another file"
+        ));
+    }
+    Ok(())
 }
 
 /// Writes a scenario to the path given with `--save`.

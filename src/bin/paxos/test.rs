@@ -11,11 +11,9 @@ use std::time::{Duration, Instant};
 use clap::Arg;
 use paxos_program::{Bounds, ProgramError, ProgramFile, Property, QuickJs, Test, TestReport};
 
-use super::file::{Source, read};
+use super::file::{Source, check_target, read};
 use super::options::{Parser, path, small, text, threads};
-use super::program::search::{
-    ProgramOptions, check_target, conclude, error_message, explanation, length,
-};
+use super::program::search::{ProgramOptions, conclude, error_message, explanation, length};
 use super::program::watch::{Watch, announce};
 use super::status::Status;
 
@@ -100,7 +98,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
             "{source} has no program. Test a built-in protocol with `paxos run {source} --seeds 1..1000`"
         ));
     };
-    check_target(Some(&request.source), request.save.as_deref())?;
+    check_target("program", Some(&request.source), request.save.as_deref())?;
     let bounds = request
         .program
         .bounds(request.acceptors, request.property.as_deref());

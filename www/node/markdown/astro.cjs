@@ -1,11 +1,13 @@
 // @ts-check
 // `paxos-playground/astro`: adds figures to the Markdown processor of an Astro or Starlight site.
 
-const { cpSync, existsSync } = require('node:fs');
+const { existsSync, readdirSync, readFileSync } = require('node:fs');
+const { join } = require('node:path');
 const { fileURLToPath } = require('node:url');
 
 const { version } = require('../../package.json');
 const { documentRenderer, isFigure } = require('./fences.cjs');
+const { FOLDER, publish } = require('./publish.cjs');
 const remark = require('./remark.cjs');
 
 /**
@@ -36,6 +38,19 @@ function languagesOf(/** @type {any} */ { locales = [], defaultLocale } = {}) {
   return { folders, site: folders[defaultLocale] ?? defaultLocale };
 }
 
+/** The names that `renderFigure` gives to the files of a figure. */
+const FIGURE_FILE = /^(figure-)?[0-9a-f]{16}\.(svg|json|js)$/;
+
+/** Returns what the figures have published in this folder. */
+function publishedIn(/** @type {string} */ outDir) {
+  const folder = join(outDir, FOLDER);
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  const files = names
+    .filter(name => FIGURE_FILE.test(name))
+    .map(name => [`${FOLDER}/${name}`, readFileSync(join(folder, name), 'utf8')]);
+  return { files: Object.fromEntries(files), needsPlayground: names.includes('sw.js') };
+}
+
 /** @param {import('./render.d.cts').Options} [options] */
 module.exports = function paxos(options = {}) {
   let staged = '';
@@ -55,7 +70,7 @@ module.exports = function paxos(options = {}) {
         else throw new Error(`paxos-playground does not support the Markdown processor "${processor.name}".`);
       },
       'astro:build:done'(/** @type {{ dir: URL }} */ { dir }) {
-        if (existsSync(staged)) cpSync(staged, fileURLToPath(dir), { recursive: true });
+        publish(fileURLToPath(dir), publishedIn(staged));
       },
     },
   };

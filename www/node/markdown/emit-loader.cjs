@@ -5,12 +5,13 @@ const { readFileSync } = require('node:fs');
 const { join } = require('node:path');
 
 const { SITE, siteFiles } = require('../site.cjs');
-const { FOLDER } = require('./publish.cjs');
+const { FOLDER, checkStaticFiles } = require('./publish.cjs');
 const { renderFigure } = require('./render.cjs');
 
 /** @this {any} */
 module.exports = function emit() {
   const { source, options } = JSON.parse(Buffer.from(this.resourceQuery.slice(1), 'base64url').toString());
+  if (!source) checkStaticFiles(join(this.rootContext, 'static'));
   const files = source
     ? Object.entries(renderFigure(source, options).files)
     : siteFiles().map(file => [`${FOLDER}/${file}`, readFileSync(join(SITE, file))]);

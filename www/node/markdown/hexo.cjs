@@ -6,7 +6,7 @@ const { join } = require('node:path');
 
 const { SITE, siteFiles } = require('../site.cjs');
 const { documentRenderer, isFigure } = require('./fences.cjs');
-const { FOLDER } = require('./publish.cjs');
+const { FOLDER, checkStaticFiles } = require('./publish.cjs');
 
 /** Any fence, also in a list or a quotation, so that an example inside a longer fence stays as it is. */
 const FENCE = /^([ \t>]*(?:(?:[-*+]|\d+\.)[ \t]+)?)((`|~)\3{2,})(?!\3)([^`\r\n]*)\r?\n([^]*?)^[ \t>]*\2\3*[ \t]*$/gm;
@@ -52,7 +52,9 @@ module.exports = function paxos(hexo, options = {}) {
   hexo.extend.generator.register('paxos-playground', (/** @type {any} */ { posts, pages }) => {
     const all = [...posts.toArray(), ...pages.toArray()].flatMap(post => post.paxos_playground ?? []);
     const routes = Object.assign({}, ...all.map(({ files }) => files));
-    for (const file of all.some(it => it.needsPlayground) ? siteFiles() : []) {
+    const needsPlayground = all.some(it => it.needsPlayground);
+    if (needsPlayground) checkStaticFiles(hexo.source_dir);
+    for (const file of needsPlayground ? siteFiles() : []) {
       routes[`${FOLDER}/${file}`] = () => createReadStream(join(SITE, file));
     }
     return Object.entries(routes).map(([path, data]) => ({ path, data }));

@@ -6,6 +6,7 @@
 //! requires.
 
 mod chart;
+mod earlier;
 mod figure;
 mod film;
 mod format;
@@ -33,6 +34,8 @@ use crate::scenario::{Authoring, Played, Scenario, limits};
 
 #[doc(hidden)]
 pub use chart::Chart;
+#[doc(hidden)]
+pub use earlier::{is_earlier_export, with_checksum};
 pub use figure::figure;
 #[doc(hidden)]
 pub use figure::{Assets, Figure, figure_of_program};

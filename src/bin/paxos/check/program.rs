@@ -7,7 +7,8 @@ use paxos_program::{Bounds, Check, ProgramFile, QuickJs, Report};
 
 use super::extension::ExtensionOptions;
 use super::request::Request;
-use crate::program::search::{check_target, conclude, error_message, explanation, length};
+use crate::file::check_target;
+use crate::program::search::{conclude, error_message, explanation, length};
 use crate::program::watch::{Watch, announce};
 use crate::status::Status;
 
@@ -46,7 +47,11 @@ fn bounds(request: &Request) -> Result<Bounds, String> {
 
 /// Checks a program, and prints the result.
 pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
-    check_target(request.source.as_deref(), request.save.as_deref())?;
+    check_target(
+        "program",
+        request.source.as_deref(),
+        request.save.as_deref(),
+    )?;
     let (begun, bounds, watch) = (Instant::now(), bounds(request)?, Watch::start()?);
     let mut check = Check::start(file, bounds, QuickJs::start()).map_err(error_message)?;
     while !check.advance(SLICE).map_err(error_message)? {

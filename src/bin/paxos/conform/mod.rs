@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict};
 use paxos_playground::protocol::Mutation;
 
-use super::file::save_scenario;
+use super::file::{is_input, save_scenario};
 use super::model::protocols;
 use super::options::{path, text};
 use super::screen::{errors, output, print};
@@ -124,13 +124,9 @@ pub fn command(request: &Request) -> Result<Status, String> {
         false => print(&report::text(&answer, request.link)).map(drop)?,
     }
     if let Some(path) = &request.save {
-        let is_input = request.sources.iter().any(|source| {
-            source
-                .canonicalize()
-                .is_ok_and(|source| path.canonicalize().is_ok_and(|path| path == source))
-        });
+        let is_trace = request.sources.iter().any(|source| is_input(path, source));
         let saved = match &answer.scenario {
-            _ if is_input => Err("--save wrote nothing: that would overwrite the trace".into()),
+            _ if is_trace => Err("--save wrote nothing: that would overwrite the trace".into()),
             Some(scenario) => save_scenario(path, scenario),
             None => Err("--save wrote nothing: the simulator cannot play this trace".into()),
         };

@@ -95,15 +95,6 @@ pub fn error_message(error: ProgramError) -> String {
     format!("{}{error}", if error.file.is_empty() { "--" } else { "" })
 }
 
-/// Refuses to save a counterexample over its program.
-pub fn check_target(source: Option<&Path>, target: Option<&Path>) -> Result<(), String> {
-    let [source, target] = [source, target].map(|path| path?.canonicalize().ok());
-    match target.is_some() && target == source {
-        true => Err("--save would overwrite the program: choose another file".into()),
-        false => Ok(()),
-    }
-}
-
 /// Formats the length of a counterexample, as in “in 18 steps”.
 pub fn length(steps: usize) -> String {
     match steps {
