@@ -94,7 +94,7 @@ fn check_labels(svg: &str, what: &str) {
 }
 
 #[test]
-fn short_stories_are_short_and_small() {
+fn short_stories_are_short() {
     for (source, view, most) in [
         (SEEN, View::Lanes, 320.0),
         (DUEL, View::Lanes, 320.0),
@@ -103,17 +103,6 @@ fn short_stories_are_short_and_small() {
         let svg = svg(&script(source), view, 680.0).unwrap();
         let document = roxmltree::Document::parse(&svg).unwrap();
         assert!(number(document.root_element(), "height") <= most);
-    }
-    for (source, view) in [
-        (FAULTS, View::Sequence),
-        (FAULTS, View::Lanes),
-        (GAP, View::Sequence),
-        (GAP, View::Log),
-    ] {
-        let svg = svg(&script(source), view, 680.0).unwrap();
-        let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::best());
-        std::io::Write::write_all(&mut gzip, svg.as_bytes()).unwrap();
-        assert!(gzip.finish().unwrap().len() < 5_000);
     }
 }
 

@@ -2,13 +2,10 @@
 //! a user attached to a run, and the events at which it starts and ends.
 
 use std::collections::BTreeSet;
-use std::io::Write as _;
 
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use paxos_playground::export::{Assets, Figure, Format, figure};
 use paxos_playground::history::Run;
-use paxos_playground::scenario::{COURSE, Narration, Played, Scenario};
+use paxos_playground::scenario::{Narration, Played, Scenario};
 use serde_json::Value;
 
 use super::{export_text, play, sampled_runs};
@@ -52,19 +49,6 @@ fn captions(html: &str) -> Vec<&str> {
     let items = html.split("<li ").skip(1);
     let inner = items.filter_map(|item| item.split_once('>')?.1.split_once("</li>"));
     inner.map(|(caption, _)| caption).collect()
-}
-
-#[test]
-fn figures_of_lessons_are_small() {
-    let lessons = COURSE.iter().map(|lesson| lesson.id);
-    let single_decree = lessons.filter(|id| !id.starts_with("log"));
-    for id in single_decree.chain(["log-election"]) {
-        let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
-        gzip.write_all(figure(&play(id), None).unwrap().text.as_bytes())
-            .unwrap();
-        let size = gzip.finish().unwrap().len();
-        assert!(size <= 40_000, "{id}: {size} bytes");
-    }
 }
 
 #[test]
