@@ -49,7 +49,7 @@ impl Support {
             .iter()
             .filter(|it| it.0 == process && matches(it.2));
         let mut senders = Vec::from_iter(matching.map(|it| it.1));
-        senders.sort_by_cached_key(|id| u64::from(id.0));
+        senders.sort_unstable();
         senders.dedup();
         senders
     }

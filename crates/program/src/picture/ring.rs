@@ -60,7 +60,7 @@ fn variables(cluster: &Cluster<Programmed>, id: ProcessId) -> impl Iterator<Item
         *it.text.trim_matches('"') == *it.brief && it.brief.chars().count() <= BRIEF
     };
     let mut variables = used_variables(cluster, id);
-    variables.sort_by_cached_key(|it| u64::from(it.name.trim_start_matches("disk.").contains('.')));
+    variables.sort_by_key(|it| it.name.trim_start_matches("disk.").contains('.'));
     variables.into_iter().filter(is_short).map(|it| {
         let (name, text) = (it.name.trim_start_matches("disk."), &it.brief);
         vec![value(&format!("{name} {text}")), value(text)]

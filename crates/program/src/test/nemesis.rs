@@ -319,9 +319,7 @@ impl Nemesis<'_> {
             ] {
                 self.random.shuffle(&mut group);
                 // Put the focus first and the shunned process last.
-                group.sort_by_cached_key(|id| {
-                    2 * u64::from(*id != self.focus) + u64::from(Some(*id) == shunned)
-                });
+                group.sort_by_key(|id| (*id != self.focus, Some(*id) == shunned));
                 // Now and then pick a random size, because the program's own quorum may be larger or smaller than a
                 // majority.
                 let size = if self.random.percent(8) {

@@ -239,7 +239,7 @@ fn draw_calm(world: &World, property: Property, setting: &mut Setting) -> Calm {
         asked = vec![survivor];
     }
     asked.retain(|id| !down.contains(id));
-    down.sort_by_cached_key(|id| u64::from(id.0));
+    down.sort_unstable();
     Calm {
         property,
         proposing: match property {

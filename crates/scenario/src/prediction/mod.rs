@@ -89,10 +89,10 @@ fn select(found: &[Prediction], limit: usize) -> Vec<Prediction> {
             .find(does_not_overlap)
             .filter(|_| selected.len() < limit)
         {
-            let place = selected.partition_point(|other| other.steps < question.steps);
-            selected.insert(place, question.clone());
+            selected.push(question.clone());
         }
     }
+    selected.sort_by_cached_key(|question| question.steps);
     selected
 }
 

@@ -113,13 +113,8 @@ impl Prediction {
     /// reveal the right one. If any answer names an acceptor, the order is left as it is.
     pub(super) fn shuffled(mut self) -> Self {
         if self.answers.iter().all(|answer| answer.acceptor.is_none()) {
-            let key = |answer: &Answer| hash(self.steps, &answer.text);
-            let mut answers: Vec<Answer> = Vec::new();
-            for answer in std::mem::take(&mut self.answers) {
-                let place = answers.partition_point(|other| key(other) < key(&answer));
-                answers.insert(place, answer);
-            }
-            self.answers = answers;
+            self.answers
+                .sort_by_cached_key(|answer| hash(self.steps, &answer.text));
         }
         self
     }

@@ -349,9 +349,7 @@ impl<'a> Player<'a> {
             _ => None,
         });
         let mut sent: Vec<_> = sent.collect();
-        sent.sort_by_cached_key(|&(slot, command)| {
-            (u64::from(slot), command.map_or(0, |its| u64::from(its) + 1))
-        });
+        sent.sort_unstable();
         sent.dedup();
         sent
     }

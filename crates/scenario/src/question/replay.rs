@@ -132,7 +132,7 @@ impl<'a> Player<'a> {
             ballots.extend(0..model.ballots);
         }
         // The cluster orders ballots by their proposers' ids, so the proposers must be created in ballot order.
-        ballots.sort_by_cached_key(|ballot| u64::from(*ballot));
+        ballots.sort_unstable();
         ballots.dedup();
         let (setup, owners) = setup(model, trace, names, &ballots, invariant);
         let cluster = Cluster::new(&setup).expect("names differ and sizes are the model's");

@@ -8,8 +8,6 @@
 use std::fmt;
 use std::time::Duration;
 
-use litemap::LiteMap;
-
 use crate::base::{ProcessId, t};
 use crate::protocol::single::Kind;
 use crate::simulation::{Cluster, Event, Fact, MessageId, Millis, shorten};
@@ -130,13 +128,12 @@ impl<'s> Watch<'s> {
         ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
         // Sort the keys for binary search, because every message of the run is looked up among them.
-        let mut keys = LiteMap::new_vec();
-        subjects
-            .filter_map(|its| key(scenario, its))
-            .for_each(|key| _ = keys.insert(key, ()));
+        let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
+        keys.sort_unstable();
+        keys.dedup();
         let wanted = keys
-            .keys()
-            .map(|&key| ReferencedMessage { key, sent: None });
+            .into_iter()
+            .map(|key| ReferencedMessage { key, sent: None });
         Self {
             scenario,
             ahead,

@@ -143,7 +143,7 @@ pub enum Selector {
 /// The nth message of a kind from one process to another, counted over the whole run from 1.
 ///
 /// A duplicate has the same `Nth` as its original, and is selected once the original is gone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Nth {
     /// The kind of the message.
     pub kind: Kind,

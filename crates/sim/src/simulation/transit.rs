@@ -3,7 +3,7 @@
 //! A *held* message is paused in the network until a command releases or delivers it. An [`Nth`] names a message by its
 //! kind, sender, receiver and count.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use litemap::LiteMap;
@@ -22,8 +22,7 @@ const MAX_SCAN: usize = 96;
 /// The number of messages sent, indexed by kind.
 type Counts = [u32; Kind::ALL.len()];
 
-/// All messages that are in flight or held, and counts of the messages sent so far. Its maps and those of the index
-/// share their types, because each type of B-tree adds 2 KB to the page.
+/// All messages that are in flight or held, and counts of the messages sent so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Transit<M> {
     moving: BTreeMap<Due, Envelope<M>>,
@@ -42,58 +41,41 @@ pub(super) struct Transit<M> {
 /// An index that finds a message by id or by [`Nth`] without a scan. Most runs never select a message, and need none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Index {
-    moving: BTreeMap<(u64, MessageId), Due>,
-    by_nth: BTreeMap<(u64, MessageId), Due>,
+    moving: BTreeMap<MessageId, Due>,
+    by_nth: BTreeSet<(Nth, MessageId)>,
 }
 
 impl Index {
     fn add(&mut self, envelope: &Envelope<impl HasKind>, order: u64) {
         if !envelope.held {
-            let due = (envelope.arrives, order);
-            self.moving.insert((0, envelope.id), due);
+            self.moving.insert(envelope.id, (envelope.arrives, order));
         }
-        self.by_nth
-            .insert(index_key(envelope), (envelope.arrives, order));
+        self.by_nth.insert(index_key(envelope));
     }
 
     fn remove(&mut self, envelope: &Envelope<impl HasKind>) {
-        self.moving.remove(&(0, envelope.id));
+        self.moving.remove(&envelope.id);
         self.by_nth.remove(&index_key(envelope));
     }
 
     /// Returns the id of the oldest remaining message among an original and its duplicates.
     fn oldest(&self, which: Nth) -> Option<MessageId> {
         // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
-        let all = |id| (packed(which), MessageId(id));
+        let all = |id| (which, MessageId(id));
         let mut found = self.by_nth.range(all(0)..=all(u64::MAX));
-        found.next().map(|(key, _)| key.1)
+        found.next().map(|&(_, id)| id)
     }
 }
 
-/// Packs an [`Nth`] into one number. A process's id has at most 12 bits.
-fn packed(
-    Nth {
-        kind,
-        from,
-        to,
-        nth,
-    }: Nth,
-) -> u64 {
-    u64::from(from.0) << 52 | u64::from(to.0) << 40 | (kind as u64) << 32 | u64::from(nth)
-}
-
 /// Returns a message's key in the index: its [`Nth`], followed by its id.
-fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (u64, MessageId) {
-    let (&Envelope { from, to, nth, .. }, kind) = (envelope, envelope.message.kind());
-    (
-        packed(Nth {
-            kind,
-            from,
-            to,
-            nth,
-        }),
-        envelope.id,
-    )
+fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (Nth, MessageId) {
+    let which = Nth {
+        kind: envelope.message.kind(),
+        from: envelope.from,
+        to: envelope.to,
+        nth: envelope.nth,
+    };
+    (which, envelope.id)
 }
 
 /// Returns the key of a held message, which is due at no time.
@@ -216,15 +198,14 @@ impl<M: HasKind + Clone> Transit<M> {
             return Some(held);
         }
         match &self.index {
-            Some(index) => self.moving.get(index.moving.get(&(0, id))?),
+            Some(index) => self.moving.get(index.moving.get(&id)?),
             None => self.moving.values().find(|envelope| envelope.id == id),
         }
     }
 
     /// Returns the oldest remaining message among an original and its duplicates.
     fn find_nth(&self, which: Nth) -> Option<&Envelope<M>> {
-        // Only real processes have sent messages, and only their ids fit in the index's keys.
-        if let Some(index) = self.index.as_ref().filter(|_| self.was_sent(which)) {
+        if let Some(index) = &self.index {
             return self.find_id(index.oldest(which)?);
         }
         let is_match = |envelope: &&Envelope<M>| {
@@ -242,7 +223,7 @@ impl<M: HasKind + Clone> Transit<M> {
         self.enable_index();
         let envelope = match (self.held.remove(&held_key(id)), &self.index) {
             (Some(held), _) => held,
-            (None, Some(index)) => self.moving.remove(index.moving.get(&(0, id))?)?,
+            (None, Some(index)) => self.moving.remove(index.moving.get(&id)?)?,
             (None, None) => {
                 let (&due, _) = self.moving.iter().find(|(_, envelope)| envelope.id == id)?;
                 self.moving.remove(&due)?

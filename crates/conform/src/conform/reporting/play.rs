@@ -446,7 +446,7 @@ impl<'a> Player<'a> {
         let mut votes: Vec<(Ballot, ProcessSet)> = played.collect();
         let quorum = validator.trace.quorums(decision).votes();
         // Prefer a ballot that has chosen the value.
-        votes.sort_by_cached_key(|(_, by)| u64::from(!quorum.is_filled_by(by)));
+        votes.sort_by_key(|(_, by)| !quorum.is_filled_by(by));
         for (ballot, by) in votes {
             let received = by.iter().filter(|id| {
                 let from = ProcessId(self.processes.first_acceptor + id.0);

@@ -199,9 +199,7 @@ fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) 
                     vote.ballot
                 }
                 Step::Learn { .. } => {
-                    if let Err(place) = learner_nodes.binary_search(&its.node) {
-                        learner_nodes.insert(place, its.node);
-                    }
+                    learner_nodes.push(its.node);
                     continue;
                 }
                 Step::Crash | Step::Restart => continue,
@@ -218,5 +216,7 @@ fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) 
         let unnamed = all.filter(|its| matches!(its, Proposer::OnePerBallot(_)));
         unnamed.for_each(|its| *its = Proposer::Shared);
     }
+    learner_nodes.sort_unstable();
+    learner_nodes.dedup();
     (ballots, values, learner_nodes)
 }

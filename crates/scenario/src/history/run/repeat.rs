@@ -66,9 +66,7 @@ impl<P: Protocol + 'static> Run<P> {
                 return;
             }
             let command = self.with_message_by_ordinal(command.clone());
-            // Merge the script's and the user's commands by time.
-            let place = all.partition_point(|given| given.at <= at);
-            all.insert(place, GivenCommand { at, command });
+            all.push(GivenCommand { at, command });
         };
         for (index, (at, command)) in scenario.script.iter().enumerate() {
             if !is_excluded[index] {
@@ -83,6 +81,8 @@ impl<P: Protocol + 'static> Run<P> {
                 add(at.time, command);
             }
         }
+        // Merge the script's and the user's commands by time.
+        all.sort_by_cached_key(|given| given.at.0);
         all
     }
 

@@ -200,7 +200,7 @@ fn most_reported(need: usize, value: u32, promises: &[SentPromise]) -> Option<Ve
         let others = quorum.iter().filter_map(reports);
         count(value) > 0 && others.map(count).max() == Some(count(value))
     })?;
-    quorum.sort_by_cached_key(|its| u64::from(reports(its) != Some(value)));
+    quorum.sort_by_key(|its| reports(its) != Some(value));
     Some(quorum)
 }
 

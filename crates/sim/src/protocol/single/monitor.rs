@@ -412,15 +412,8 @@ impl Monitor {
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
         let mut reopened: Vec<OpenProposal> = reopened.collect();
-        // `reopened` is two sorted lists, one after the other. Sort it by ballot, packed into one number, and then by
-        // value.
-        reopened.sort_by_cached_key(|open| {
-            let Vote { ballot, value } = open.vote;
-            (
-                u64::from(ballot.round.0) << 16 | u64::from(ballot.proposer.0),
-                u64::from(value.0),
-            )
-        });
+        // `reopened` is two sorted lists, one after the other.
+        reopened.sort_by_cached_key(|open| (open.vote.ballot, open.vote.value));
         self.looks += looked;
         for open in &reopened {
             self.count_open(open.vote.value, 1);

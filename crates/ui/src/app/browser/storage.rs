@@ -41,11 +41,6 @@ pub fn delete(name: &str) {
 
 /// Returns the keys of a storage, sorted.
 pub fn keys(storage: &Storage) -> Vec<String> {
-    let count = storage.length().unwrap_or_default();
-    let mut keys = Vec::new();
-    // There are only a few, and sorting strings would add 1 KB to the page.
-    for key in (0..count).filter_map(|index| storage.key(index).ok()?) {
-        keys.insert(keys.partition_point(|other| *other < key), key);
-    }
-    keys
+    let sorted = js_sys::Object::keys(storage).sort();
+    sorted.iter().filter_map(|key| key.as_string()).collect()
 }

@@ -65,8 +65,9 @@ impl Page {
             } else {
                 Millis(script.len() as u64 * PROPOSAL_INTERVAL)
             };
-            script.insert(script.partition_point(|entry| entry.0 <= at), (at, command));
+            script.push((at, command));
         }
+        script.sort_by_cached_key(|(at, _)| at.0);
         let setup = Setup {
             protocol: shown.setup.protocol,
             seed: shown.setup.seed,

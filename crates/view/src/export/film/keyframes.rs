@@ -1,6 +1,7 @@
 //! Writes the pieces of an animation as SVG with CSS keyframes. A [`Piece`] is a fragment of SVG with the times at
 //! which it is shown, and a [`Trip`] is its movement.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
 
@@ -115,15 +116,14 @@ fn rule(keys: Vec<(u32, String)>, duration: u32) -> String {
     let unit = units
         .find(|unit| unit * u64::from(duration) <= 5_000_000)
         .unwrap_or(1);
-    let mut merged: Vec<(u64, String)> = Vec::new();
+    let mut merged: BTreeMap<u64, String> = BTreeMap::new();
     for (at, declaration) in keys {
         let offset = u64::from(at.min(duration)) * 100_000 / u64::from(duration.max(1));
         let offset = offset - offset % unit;
-        let index = merged.partition_point(|(other, _)| *other < offset);
-        match merged.get_mut(index).filter(|(other, _)| *other == offset) {
-            Some((_, known)) => put(known, &[";", &declaration]),
-            None => merged.insert(index, (offset, declaration)),
-        }
+        merged
+            .entry(offset)
+            .and_modify(|known| put(known, &[";", &declaration]))
+            .or_insert(declaration);
     }
     let mut rule = String::new();
     for (offset, declarations) in merged {

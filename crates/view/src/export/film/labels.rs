@@ -83,7 +83,7 @@ pub fn labels(
     times.extend(around.taken.iter().map(|(at, _)| at));
     times.extend(around.pauses.iter().flat_map(|it| [it.start, it.end]));
     times.push(FOREVER);
-    times.sort_by_cached_key(|&time| u64::from(time));
+    times.sort_unstable();
     times.dedup();
     let mut spans = vec![Vec::<Range<u32>>::new(); messages.len()];
     for interval in times.windows(2) {

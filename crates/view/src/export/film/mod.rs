@@ -231,11 +231,11 @@ fn add_captions(recording: &mut Recording, captions: &[Caption]) -> f64 {
         .cues
         .iter()
         .map(|cue| (cue.from, cue.until, &captions[cue.note]));
-    let mut all = Vec::from_iter(cues);
-    for (from, caption) in &recording.remarks {
-        let index = all.partition_point(|(other, ..)| other < from);
-        all.insert(index, (*from, recording.duration, caption));
-    }
+    // Of captions that begin together, the last is shown: the cue, or else the first remark.
+    let remarks = recording.remarks.iter().rev();
+    let remarks = remarks.map(|(from, caption)| (*from, recording.duration, caption));
+    let mut all = Vec::from_iter(remarks.chain(cues));
+    all.sort_by_key(|&(from, ..)| from);
     let (width, top) = recording.size;
     let (mut timeline, mut lines) = (Timeline::new(), 1);
     for (index, &(from, until, caption)) in all.iter().enumerate() {

@@ -149,7 +149,7 @@ pub struct Recorder<'a, P: Described> {
     taken: Vec<(u32, Vec<Area>)>,
     recording: Recording,
     flying: Vec<FlyingMessage>,
-    /// The finished pieces, sorted by their start times: the markers of messages, the crosses of lost ones, and the
+    /// The finished pieces, with their start times: the markers of messages, the crosses of lost ones, and the
     /// outlines around what a caption is about.
     finished: Vec<(u32, Piece)>,
     labels: Vec<(Candidate, Trip)>,
@@ -269,6 +269,8 @@ impl<'a, P: Described> Recorder<'a, P> {
                 _ => pieces.push(piece),
             }
         }
+        // As on the web page, a message that left later is painted over one that left earlier.
+        self.finished.sort_by_key(|&(start, _)| start);
         pieces.extend(self.finished.into_iter().map(|(_, piece)| piece));
         let labels = labels(self.labels, &around, &mut pieces);
         pieces.extend(labels);
@@ -394,11 +396,9 @@ impl<'a, P: Described> Recorder<'a, P> {
         self.add_piece(flying.since, Piece::moving(flying.marker, trip));
     }
 
-    /// Adds a finished piece. As on the web page, a message that left later is painted over one that left earlier.
-    #[inline(never)]
+    /// Adds a finished piece.
     fn add_piece(&mut self, start: u32, piece: Piece) {
-        let after = self.finished.partition_point(|(other, _)| *other <= start);
-        self.finished.insert(after, (start, piece));
+        self.finished.push((start, piece));
     }
 
     /// Adds the cross that marks a lost message.

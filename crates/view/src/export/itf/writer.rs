@@ -1,8 +1,5 @@
 //! Writes the parts that all traces in the Informal Trace Format (ITF) share: the header, and numbers, names, functions
 //! and sets.
-//!
-//! Functions with many callers are `#[inline(never)]`, to keep the WebAssembly download small in builds that are
-//! optimized for speed.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -87,7 +84,6 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes a separator and the name of a variable.
-    #[inline(never)]
     pub fn variable(&self, text: &mut String, name: &str) {
         let _ = write!(text, ",\n     \"{name}\": ");
     }
@@ -125,7 +121,6 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes a ballot as its index in `ballots`.
-    #[inline(never)]
     pub fn ballot(&self, text: &mut String, ballot: Option<Ballot>) {
         let place = ballot.and_then(|ballot| self.ballots.binary_search(&ballot).ok());
         // As in the specification, "no ballot" is -1, which is lower than every ballot.
@@ -134,7 +129,6 @@ impl<'a> Writer<'a> {
 
     /// Writes a value, or `NO_VALUE` for `None`. A real value with that same text is wrapped in quotation marks until
     /// it is unique.
-    #[inline(never)]
     pub fn value(&self, text: &mut String, value: Option<Value>) {
         let cluster = self.played.cluster();
         let mut name = Cow::from(value.map_or(NO_VALUE, |value| cluster.text(value)));
@@ -147,14 +141,12 @@ impl<'a> Writer<'a> {
         quote(text, &name);
     }
 
-    #[inline(never)]
     pub fn process(&self, text: &mut String, id: ProcessId) {
         quote(text, &self.played.scenario().setup.spec(id).name);
     }
 }
 
 /// Writes an integer. ITF wraps it in a string, because JSON readers may round large numbers.
-#[inline(never)]
 pub fn number(text: &mut String, number: i64) {
     let _ = write!(text, "{{\"#bigint\": \"{number}\"}}");
 }

@@ -313,19 +313,16 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // Measure only delivered messages, since lost ones end early. If none has arrived yet, measure all.
     let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
     let none_arrived = !strokes.iter().any(is_arrived);
-    let mut delays: Vec<Moment> = Vec::new();
+    let mut delays = Vec::new();
     for stroke in strokes {
         if is_arrived(stroke) || (none_arrived && stroke.end > stroke.start) {
-            let at = stroke.end - stroke.start;
-            delays.push(Moment { at, step: 0 });
+            delays.push(stroke.end - stroke.start);
         }
     }
-    // The delays are wrapped in `Moment`s to reuse the sort for that type, since sorting another type would add code
-    // size.
     delays.sort_unstable();
     let last = all.last().map_or(0, |moment| moment.at).max(1) as f64;
     // Use the median, so that a few slow messages do not make all others narrow.
-    let Some(&Moment { at: median, .. }) = delays.get(delays.len() / 2) else {
+    let Some(&median) = delays.get(delays.len() / 2) else {
         // Without messages, choose a scale at which no idle period is shortened.
         return MAX_IDLE_WIDTH / last;
     };

@@ -60,8 +60,7 @@ pub(super) fn head_of_cfg(name: &str) -> String {
 }
 
 /// Replaces each `%name%` in a template with its fragment, in the order of `parts`. A fragment may therefore contain
-/// the names of later parts. This function is never inlined, to keep the web page's download small.
-#[inline(never)]
+/// the names of later parts.
 pub(super) fn fill(text: &str, parts: &[(&str, &str)]) -> String {
     let parts = parts.iter();
     parts.fold(text.to_owned(), |text, (name, part)| {

@@ -212,14 +212,14 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
 
 /// Returns the convex hull, clockwise on a screen whose y grows downward (Andrew's monotone chain).
 fn convex_hull(points: &[Point]) -> Vec<Point> {
-    // Insertion sort: there are few points, and another instantiation of the library's sort would enlarge the download.
-    let mut sorted: Vec<Point> = Vec::new();
-    for &point in points {
-        let at = sorted.partition_point(|other| (other.x, other.y) < (point.x, point.y));
-        if sorted.get(at) != Some(&point) {
-            sorted.insert(at, point);
-        }
-    }
+    let mut sorted = points.to_vec();
+    // Adding 0 turns -0 into 0, which `total_cmp` would tell apart.
+    sorted.sort_unstable_by(|a, b| {
+        (a.x + 0.0)
+            .total_cmp(&(b.x + 0.0))
+            .then(a.y.total_cmp(&b.y))
+    });
+    sorted.dedup();
     if sorted.len() < 3 {
         return sorted;
     }

@@ -326,12 +326,10 @@ impl Tabulator<Any> for Ballots {
         let mut shown = Vec::new();
         for index in pinned.into_iter().flatten().chain((0..all.len()).rev()) {
             if shown.len() < most && !shown.contains(&index) {
-                let place = shown.partition_point(|&it: &usize| {
-                    (all[it].ballot, it) < (all[index].ballot, index)
-                });
-                shown.insert(place, index);
+                shown.push(index);
             }
         }
+        shown.sort_unstable_by_key(|&index| (all[index].ballot, index));
         let source = source.filter(|it| shown.contains(&it.attempt));
         let row = |id: ProcessId| {
             let process = cluster.process(id)?;
