@@ -1,7 +1,6 @@
 //! The entry point of the build for embedding in other sites, which leaves out the page's editing tools.
 
 fn main() {
-    paxos_playground::scenario::include_lessons();
     #[cfg(target_arch = "wasm32")]
     paxos_playground::app::run_embed();
     #[cfg(not(target_arch = "wasm32"))]

@@ -1,7 +1,6 @@
 //! The page's entry point.
 
 fn main() {
-    paxos_playground::scenario::include_lessons();
     #[cfg(target_arch = "wasm32")]
     paxos_playground::app::run();
     #[cfg(not(target_arch = "wasm32"))]

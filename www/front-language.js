@@ -25,15 +25,29 @@ function showInSwitch(/** @type {string} */ tag) {
   document.querySelector('.language')?.append(Object.assign(document.createElement('small'), { textContent: credits }));
 }
 
+/** @type {(tag: string, download: Promise<Response>) => Promise<string>} */
+async function readCatalog(tag, download) {
+  const catalog = await (await download).text();
+  // A host may answer with a page of its own.
+  if (catalog.split(/\r?\n/, 1)[0] !== tag) throw new Error(`The catalog of ${tag} is missing.`);
+  return catalog;
+}
+
+/** Adds the translations that only the WebAssembly needs. Without them, scenarios other than lessons stay in English. */
+export async function addScenarioCatalog() {
+  const tag = document.documentElement.lang;
+  const download = fetch(`./locales/${tag}.scenarios.txt`, { signal: AbortSignal.timeout(12000) });
+  const catalog = await readCatalog(tag, download).catch(() => '');
+  Reflect.set(window, 'paxosCatalog', Reflect.get(window, 'paxosCatalog') + catalog);
+}
+
 /**
  * Switches the page to a language. If its catalog cannot be loaded, this rejects, and the page stays in English.
  * @param {string} tag
  * @param {Promise<Response>} download The request for its catalog.
  */
 export async function start(tag, download) {
-  const catalog = await (await download).text();
-  // A host may answer with a page of its own.
-  if (catalog.split(/\r?\n/, 1)[0] !== tag) throw new Error(`The catalog of ${tag} is missing.`);
+  const catalog = await readCatalog(tag, download);
   setCatalog(catalog);
   // For the WebAssembly and for rescue.js, which cannot import this.
   Object.assign(window, { paxosCatalog: catalog, paxosTranslate: t });

@@ -71,6 +71,7 @@ addEventListener('beforeunload', leave);
   const { default: init } = await import(isSmall ? './playground_embed.js' : '${glue}');
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
   await window.paxosLanguage;
+  if (window.paxosCatalog) await (await import('./front-language.js')).addScenarioCatalog();
   await init({ module_or_path: wasm });
   removeEventListener('beforeunload', leave);
   await given;

@@ -21,7 +21,6 @@ mod to_js;
 use to_js::to_js;
 
 fn main() {
-    paxos_playground::scenario::include_library();
     #[cfg(not(target_arch = "wasm32"))]
     println!("This is a JavaScript module: import paxos_playground.js.");
 }

@@ -12,7 +12,8 @@ mod plural;
 
 pub use compile::compile;
 
-/// The names of a language's catalogs. The second has the built-in scenarios that are not lessons, and loads with them.
+/// The names of a language's catalogs. The second has the built-in scenarios that are not lessons, which the front page
+/// does not wait for.
 pub const DOMAINS: [&str; 2] = ["playground", "scenarios"];
 
 /// Each language's tag, and the text of its catalogs in the order of [`DOMAINS`].
@@ -57,8 +58,7 @@ mod tests {
     fn the_simulator_reads_a_compiled_catalog() {
         use paxos_sim::base::{i18n, t};
         let po = "msgid \"\"\nmsgstr \"Language: zh\"\n\nmsgctxt \"é\"\nmsgid \"a vote\"\nmsgid_plural \"{count} votes\"\nmsgstr[0] \"{count} 票\"\n";
-        i18n::set_catalog(&compile("zh", "").unwrap());
-        i18n::add_catalog(&compile("zh", po).unwrap());
+        i18n::set_catalog(&(compile("zh", "").unwrap() + &compile("zh", po).unwrap()));
         assert_eq!(t!("é" @ "a vote" | "{count} votes", count = 3), "3 票");
     }
 

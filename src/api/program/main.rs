@@ -7,7 +7,6 @@ mod runs;
 mod searches;
 
 fn main() {
-    paxos_playground::scenario::include_library();
     #[cfg(not(target_arch = "wasm32"))]
     println!("This is a JavaScript module: import program.js.");
 }

@@ -62,7 +62,7 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 use crate::protocol::Protocol;
 use crate::scenario::text::recaption;
-use crate::scenario::{Authoring, Scenario, ScenarioError, has_library, is_unloaded};
+use crate::scenario::{Authoring, Scenario, ScenarioError};
 use crate::simulation::Command;
 
 use super::run::restore::{RebuildError, ReplayBudget, RunInputs};
@@ -169,11 +169,6 @@ impl Unplayed {
     pub fn of(link: &str) -> Result<Self, ScenarioError> {
         // Decoding replays nothing, so the budget for replaying can be 0.
         Self::read(link, &LinkLimits::of_sessions(0))
-    }
-
-    /// Returns whether a link may refer to a built-in scenario that is not loaded, and cannot be decoded without that.
-    pub fn needs_library(link: &str) -> bool {
-        !has_library() && Self::of(link).map_or(true, |it| is_unloaded(&it.scenario().id))
     }
 
     /// Returns the link's scenario.

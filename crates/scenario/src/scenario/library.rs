@@ -23,7 +23,7 @@ macro_rules! library {
             $((mark!($group), [$($other),*].len()),)*
         ];
 
-        /// The ids of [`BUILT_IN`], for programs that must not contain all of its texts.
+        /// The ids of [`BUILT_IN`], in the same order.
         #[doc(hidden)]
         pub const IDS: &[&str] = &[$($($lesson,)*)* $($($other,)*)*];
 
@@ -33,9 +33,6 @@ macro_rules! library {
         pub const COURSE: &[Lesson] = &[
             $($(Lesson::of($lesson, include_str!(concat!("library/", $lesson, ".json"))),)*)*
         ];
-
-        /// The scenarios that the main page and an embed have from the start.
-        pub(super) const ESSENTIAL: &[(&str, &str)] = library!(@files $($($lesson)*)* "live-cluster");
     };
 }
 

@@ -85,8 +85,6 @@ pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE};
 #[doc(hidden)]
 pub use library::{COURSE, IDS};
 pub use lookup::{built_in, first};
-#[doc(hidden)]
-pub use lookup::{has_library, include_lessons, include_library, is_unloaded, load_library};
 pub use narration::{Anchor, EventNote, Narration, Origin};
 pub use notes::{Note, Occasion, Subject, When};
 pub use play::{Limit, Meter, PlayError, Reached};

@@ -18,9 +18,7 @@ use std::sync::Arc;
 
 use super::{Phrase, Token};
 
-pub use catalog::{
-    add_catalog, key, language, set_catalog, translate, translate_in, translate_stored,
-};
+pub use catalog::{key, language, set_catalog, translate, translate_in, translate_stored};
 pub use paxos_macros::message;
 
 /// Translates a message to plain text. The module `i18n` describes the syntax.

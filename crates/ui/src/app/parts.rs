@@ -43,8 +43,8 @@ pub struct Parts {
 
 /// How the page starts, and takes files and keys.
 pub struct InputParts {
-    /// Runs before the first rendering, and returns whether that must wait for the built-in scenarios.
-    pub begin_start: fn() -> bool,
+    /// Runs before the first rendering.
+    pub begin_start: fn(),
     /// Creates the page that the URL requests.
     pub open: fn(&Wanted) -> Page,
     /// Runs when the user picks, drops or pastes input, before it is read.

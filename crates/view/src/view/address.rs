@@ -5,7 +5,7 @@ use crate::base::{hundredths, t};
 use crate::goals::{GOALS, Goal};
 use crate::protocol::rule::Rule;
 use crate::protocol::{AnyMutation, Mutation};
-use crate::scenario::{Scenario, View, built_in, first, is_unloaded};
+use crate::scenario::{Scenario, View, built_in, first};
 use crate::simulation::shorten;
 
 /// The lowest playback speed that a URL can set.
@@ -126,8 +126,6 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         match name.as_str() {
             "scenario" => match built_in(&value) {
                 Some(found) => scenario = Some(found),
-                // The code editor has no use for a built-in scenario, so it does not download it.
-                None if is_unloaded(&value) => {}
                 None => {
                     wanted.missing = Some(t!("There is no scenario “{shown}”."));
                     wanted.complaints.push(t!(

@@ -270,6 +270,19 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
     });
 }
 
+/// The lesson `duel` at its start. The link has only what differs from the lesson.
+const DUEL: &str = "1BGR1ZWwAAAAAAAYBCQIKCgQDAVABQQFMAAAAADIyAAAAAKABAQIFSGVsbG8FV29ybGQCAAAAAKABAAEBAQAAAAAAAAAAAAAAAAAAAABbhA";
+
+#[test]
+fn a_link_may_be_based_on_a_built_in_scenario() {
+    browser_test(async |page| {
+        let page = open(page, "paxos&scenario=duel").await;
+        assert!(!text(&page, "body").await.contains("Unknown scenario"));
+        page.open(&format!("?code=paxos&speed=1#{DUEL}")).await;
+        wait_for_text(&page, "#playground", "“World” at 80 ms").await;
+    });
+}
+
 #[test]
 fn a_file_dropped_on_the_playground_opens_in_the_editor() {
     browser_test(async |page| {

@@ -70,3 +70,17 @@ fn the_page_stays_in_english_without_its_catalog() {
         assert_eq!(language_of(&page, "title").await, ("en".into(), false));
     });
 }
+
+#[test]
+fn only_the_scenarios_stay_in_english_without_their_catalog() {
+    browser_test(async |page| {
+        let host = Host::serve().await;
+        let page = page.on_host(&host);
+        host.write("locales/zh.scenarios.txt", "<html>A login page</html>");
+        for (id, is_translated) in [("hello", true), ("amnesia", false)] {
+            page.open(&format!("?scenario={id}&lang=zh")).await;
+            let shown = language_of(&page, ".opens-scenarios").await;
+            assert_eq!(shown, ("zh".into(), is_translated), "{id}");
+        }
+    });
+}

@@ -11,7 +11,7 @@ use crate::history::{BranchId, Position, Run};
 use crate::protocol::Extensions;
 use crate::protocol::Protocol;
 use crate::scenario::Authoring;
-use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in, is_unloaded};
+use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in};
 use crate::simulation::{Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
@@ -29,11 +29,7 @@ pub fn run(run: &Run<impl Protocol>, version: Version) -> Vec<u8> {
     if let Some(library) = &mut library {
         library.rename_in_notes(&scenario.setup);
     }
-    // A reader will take the default places from the built-in scenario, so without that, all places are written.
-    let defaults = match is_unloaded(&scenario.id) {
-        true => Vec::new(),
-        false => default_places(library.as_ref(), &scenario.setup),
-    };
+    let defaults = default_places(library.as_ref(), &scenario.setup);
     // Collect each proposed value once, in order of first use.
     let branches = run.branches();
     let mut values = Vec::new();

@@ -41,14 +41,6 @@ pub fn set_catalog(text: &str) {
     });
 }
 
-/// Adds a compiled catalog to the current one, if it is of the same language.
-pub fn add_catalog(text: &str) {
-    let current = CATALOGS.with_borrow(|all| all.last().map_or("", |it| it.text));
-    if text.lines().next() == Some(language()) {
-        set_catalog(&[current, text].concat());
-    }
-}
-
 fn parse(text: &'static str) -> Catalog {
     let mut catalog = Catalog {
         text,
@@ -61,11 +53,16 @@ fn parse(text: &'static str) -> Catalog {
         (catalog.language, catalog.plural_forms) = (language, forms.as_bytes());
         while let Some((key, rest)) = keys.split_at_checked(7) {
             if let (Ok(key), Some(line)) = (u32::from_str_radix(key, 16), lines.next()) {
-                catalog.entries.insert(catalog.place(key), (key, line));
+                catalog.entries.push((key, line));
             }
             keys = rest;
         }
     }
+    // Of two translations of a message, the later catalog's comes first, and is the one that is found.
+    catalog.entries.reverse();
+    catalog
+        .entries
+        .sort_by_cached_key(|&(key, _)| u64::from(key));
     catalog
 }
 

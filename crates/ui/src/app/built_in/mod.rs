@@ -16,7 +16,6 @@ mod tables;
 mod text_panel;
 mod tools;
 mod trace_check;
-mod waiting;
 mod worker;
 
 use std::rc::Rc;
@@ -38,20 +37,14 @@ impl Reducible for Page {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        match waiting::now_or_later(action) {
-            Some(action) => Build::reduce(self, action),
-            None => self,
-        }
+        Build::reduce(self, action)
     }
 }
 
 impl HasParts for Page {
     const PARTS: Parts = Parts {
         input: parts::InputParts {
-            begin_start: || {
-                session::tab_session::begin_opening();
-                waiting::start_needs_library()
-            },
+            begin_start: session::tab_session::begin_opening,
             open: start::open,
             before_import: import::validator::clear_hidden_flags,
             open_files: import::open::open_files,

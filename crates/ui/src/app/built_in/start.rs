@@ -15,7 +15,6 @@ use super::session::storage::{load_in_background, load_session};
 use super::session::tab_session;
 use super::shell::front_page::{is_open, show_front, use_front};
 use super::trace_check::trace_dialog;
-use super::waiting::{resume_with, start_needs_library};
 use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
@@ -30,7 +29,7 @@ use crate::view::address::{self, Wanted};
 /// Like [`run`](super::super::run), but only for an embed without `controls="full"` or a comparison. An executable that
 /// calls only this function is much smaller.
 pub fn run_embed() {
-    start::<Figure>(start_needs_library());
+    start::<Figure>();
 }
 
 /// The root of an embed without tools, which readers see as a figure in an article.
@@ -72,7 +71,6 @@ pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras
 #[hook]
 fn use_links(page: &UseReducerHandle<Page>) {
     let dispatch = page.dispatcher();
-    resume_with(&dispatch);
     use_effect_with((), move |()| {
         on_window("hashchange", move |_| {
             if let Some(link) = fragment() {

@@ -38,15 +38,12 @@ use yew::prelude::*;
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
 use crate::app::browser::focus::focus_stage;
 use crate::app::parts::PARTS;
-use crate::app::state::library::{NOT_LOADED, after_download, is_downloading};
 use crate::app::state::{
-    Action, Build, Dispatch, Lessons, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction,
-    has_tools,
+    Action, Build, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
 };
 use crate::app::timeline::{CHART_EVENT, answer_chart};
 use crate::base::{hundredths, t};
 use crate::history::RunId;
-use crate::scenario::is_unloaded;
 use crate::simulation::shorten;
 use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 
@@ -57,13 +54,6 @@ use super::event::element_event;
 /// Creates an `error` event for the host page.
 fn error(message: &str) -> JsValue {
     element_event("error", object([("message", message.into())]))
-}
-
-/// Returns whether a command loads a scenario that may be a built-in one that is not downloaded yet.
-fn needs_library(command: &JsValue) -> bool {
-    let scenario = text(command, "scenario").filter(|_| Page::HAS_COURSE);
-    // An id stands alone, or in quotation marks in JSON.
-    scenario.is_some_and(|it| it.split('"').any(is_unloaded))
 }
 
 /// Returns the computed value of a CSS length.
@@ -371,33 +361,21 @@ impl Host {
     }
 
     /// Executes the queued commands.
-    fn execute_commands(self: &Rc<Self>) {
-        while !(is_downloading()
-            || PARTS.element.takes_turns
-                && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
+    fn execute_commands(&self) {
+        while !(PARTS.element.takes_turns
+            && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
         {
             let Some((verb, data)) = self.commands.borrow_mut().pop_front() else {
                 return;
             };
-            if !needs_library(&data) {
-                self.execute(&verb, &data, Ok(()));
-                continue;
-            }
-            let host = self.clone();
-            after_download(move |has_succeeded| {
-                host.execute(&verb, &data, has_succeeded.then_some(()).ok_or(NOT_LOADED));
-                host.execute_commands();
-            });
+            self.execute(&verb, &data);
         }
     }
 
-    /// Executes a command, or reports why it is not `ready`.
-    fn execute(&self, verb: &str, data: &JsValue, ready: Result<(), &str>) {
+    /// Executes a command, or reports why it is invalid.
+    fn execute(&self, verb: &str, data: &JsValue) {
         let id = get(data, "id");
-        match ready
-            .map_err(String::from)
-            .and_then(|()| self.action_for(verb, data))
-        {
+        match self.action_for(verb, data) {
             Ok(Some(action)) => {
                 let steps = matches!(action, Action::Time(TimeAction::Step));
                 // Queue the reply first, because the rendering after the action sends it.

@@ -7,7 +7,6 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{number, text};
-use crate::state::library::{after_download, is_downloading};
 use crate::state::program::{CodeAction, Problem};
 use crate::state::{Action, Page};
 
@@ -82,12 +81,8 @@ fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'stati
 }
 
 /// Asks the worker for the program's steps that the page is waiting for. This cannot be a Yew effect, because an action
-/// that has to wait for a step leaves the page unchanged and causes no rendering. A task may also be
-/// waiting for a download.
+/// that has to wait for a step leaves the page unchanged and causes no rendering.
 pub fn send_batch(page: &Page) {
-    if is_downloading() {
-        after_download(|_| report(CodeAction::Downloaded));
-    }
     if let Some(batch) = page.take_batch() {
         let done = on_result(|reply| CodeAction::Answered(reply.map_err(|it| it.message)));
         step(batch.is_first, batch.requests, done);

@@ -46,7 +46,7 @@ impl HasParts for Page {
     /// no lessons, traces or experiments, and the page cannot tell which of their variables are ballots.
     const PARTS: Parts = Parts {
         input: parts::InputParts {
-            begin_start: || false,
+            begin_start: || {},
             open: navigation::open,
             before_import: || {},
             open_files: navigation::open_files,

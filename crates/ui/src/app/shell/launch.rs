@@ -16,40 +16,16 @@ use crate::app::import::files::use_dropping;
 use crate::app::lessons::quiz::use_teaching_attributes;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
-use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::state::{Build, Mode, Page, Runs};
-use crate::base::i18n::{set_catalog, translate};
-use crate::scenario::has_library;
+use crate::base::i18n::set_catalog;
 use crate::view::address::{self, Wanted};
 
-/// Starts the page, if need be after the download of the built-in scenarios.
-pub fn start<Root: BaseComponent<Properties = AppProps>>(needs_library: bool) {
+/// Starts the page by rendering a root component into `#playground`.
+pub fn start<Root: BaseComponent<Properties = AppProps>>() {
     report_panics();
     // `front-language.js` has downloaded it, unless the page is in English.
     set_catalog(&text(&js_sys::global(), "paxosCatalog").unwrap_or_default());
-    if !needs_library || has_library() {
-        return render::<Root>(wanted());
-    }
-    after_download(|has_succeeded| match wanted() {
-        wanted if has_succeeded => render::<Root>(wanted),
-        // An embed shows the error, and its host page can still load a scenario.
-        wanted if wanted.embed.is_some() => render::<Root>(Wanted {
-            missing: Some(translate(NOT_LOADED).into()),
-            complaints: Vec::new(),
-            link: None,
-            ..wanted
-        }),
-        // A saved session would lose its notes. `rescue.js` shows this error.
-        _ => {
-            let error = js_sys::Error::new(translate(NOT_LOADED));
-            let _ = js_sys::Reflect::set(&error, &"whileLoading".into(), &true.into());
-            Timeout::new(0, || wasm_bindgen::throw_val(error.into())).forget();
-        }
-    });
-}
-
-/// Renders a root component into `#playground`.
-fn render<Root: BaseComponent<Properties = AppProps>>(wanted: Wanted) {
+    let wanted = wanted();
     let document = web_sys::window().and_then(|window| window.document());
     let place = document.and_then(|document| document.get_element_by_id("playground"));
     let Some(place) = place else { return };

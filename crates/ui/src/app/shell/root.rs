@@ -35,7 +35,8 @@ use crate::base::t;
 /// Starts the page in the element `#playground`.
 pub fn run() {
     enable_tools();
-    start::<App>((PARTS.input.begin_start)());
+    (PARTS.input.begin_start)();
+    start::<App>();
 }
 
 #[component]

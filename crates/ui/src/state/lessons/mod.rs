@@ -6,8 +6,6 @@ pub(super) mod course;
 pub(super) mod demo;
 pub(super) mod exercise;
 pub(super) mod lesson;
-#[cfg(target_arch = "wasm32")]
-pub mod library;
 pub(super) mod narrating;
 pub(super) mod presentation_keys;
 pub(super) mod presenting;

@@ -42,8 +42,6 @@ pub enum CodeAction {
     Name(String, String),
     /// The worker's reply to the last batch of requests for steps of the program.
     Answered(Result<String, String>),
-    /// The download of the built-in scenarios has ended, so a task that waits for it can go on.
-    Downloaded,
     /// The progress of the job with this number, as JSON.
     Progress(u32, String),
     /// The report of the job with this number, as JSON, or the error that prevented it.

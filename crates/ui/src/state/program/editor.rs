@@ -282,7 +282,7 @@ impl Page {
             CodeAction::Progress(job, json) => self.on_progress(job, &json),
             CodeAction::Finished(job, result) => self.on_finished(job, result),
             // The worker's replies are handled before an action gets here.
-            CodeAction::Answered(_) | CodeAction::Downloaded => {}
+            CodeAction::Answered(_) => {}
         }
     }
 

@@ -199,16 +199,6 @@ async fn find_stops(remote: &Remote, run: &mut Run) {
     .await;
 }
 
-/// Downloads the built-in scenarios, and returns whether that has succeeded. Tasks have no waker, so the page follows
-/// the download with an action.
-#[cfg(target_arch = "wasm32")]
-async fn download_library() -> bool {
-    let result = Rc::new(std::cell::Cell::new(Poll::Pending));
-    let sender = result.clone();
-    crate::state::library::after_download(move |it| sender.set(Poll::Ready(it)));
-    std::future::poll_fn(|_| result.get()).await
-}
-
 /// Replays the run of a share link with this code, within the budget `MAX_WORK`.
 async fn open_link(
     remote: &Remote,
@@ -216,11 +206,6 @@ async fn open_link(
     source: &Rc<str>,
     origin: Option<RunOrigin>,
 ) -> Result<Run, ProgramError> {
-    // A program's scenario can have the id of a built-in one, and its link then has only the differences.
-    #[cfg(target_arch = "wasm32")]
-    if Unplayed::needs_library(link) && !download_library().await {
-        return Err(invalid("the built-in scenarios could not be downloaded"));
-    }
     let link = Unplayed::of(link).map_err(invalid)?;
     // Merge the commands of all branches into one script, only to check that programs support them.
     let (mut whole, branches) = (link.scenario().clone(), link.branches());

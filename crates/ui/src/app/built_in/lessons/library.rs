@@ -5,13 +5,12 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
 use crate::app::rich_text::th;
-use crate::app::state::library::{NOT_LOADED, after_download};
 use crate::app::widgets::buttons::{edit_notes, plain_button, press};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
 use crate::scenario::text::example;
-use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in, has_library};
+use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in};
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
@@ -69,29 +68,13 @@ pub struct LibraryProps {
     pub dispatch: Dispatch,
 }
 
-/// Downloads the scenarios that are not lessons, and returns why they are not there yet.
-#[hook]
-fn use_download() -> Option<&'static str> {
-    let problem = use_state_eq(|| (!has_library()).then_some(t!("More scenarios are loading…")));
-    let setter = problem.setter();
-    use_effect_with((), move |()| {
-        if !has_library() {
-            after_download(move |has_succeeded| {
-                setter.set((!has_succeeded).then_some(translate(NOT_LOADED)))
-            });
-        }
-    });
-    *problem
-}
-
 /// The content of the library dialog.
 #[component]
 pub fn Library(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
-    let problem = use_download();
     // Parse the scenarios once, and not for each letter that is typed.
-    let all = use_memo(problem, |_| {
-        Vec::from_iter(IDS.iter().map(|id| built_in(id)))
+    let all = use_memo((), |()| {
+        Vec::from_iter(IDS.iter().filter_map(|id| built_in(id)))
     });
     let word = use_state_eq(String::new);
     let wanted = lowercase(word.trim());
@@ -113,13 +96,7 @@ pub fn Library(props: &LibraryProps) -> Html {
         .flat_map(|&(title, count)| std::iter::repeat_n(translate(title), count));
     let found = all.iter().enumerate().filter_map(|(index, scenario)| {
         let group = groups.next()?;
-        Some((
-            index,
-            scenario
-                .as_ref()
-                .filter(|it| meets(it, group, &wanted))?
-                .clone(),
-        ))
+        meets(scenario, group, &wanted).then(|| (index, scenario.clone()))
     });
     let found = Vec::from_iter(found);
     html! {
@@ -131,11 +108,10 @@ pub fn Library(props: &LibraryProps) -> Html {
             <p class="unseen" role="status">
                 { if wanted.is_empty() { String::new() } else { t!("{count} scenario" | "{count} scenarios", count = found.len()) } }
             </p>
-            if found.is_empty() && problem.is_none() {
+            if found.is_empty() {
                 <p class="nothing">{ t!("No scenario matches.") }</p>
             }
             <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />
-            if let Some(problem) = problem { <p class="nothing" role="status">{ problem }</p> }
             <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
         </>
     }

@@ -53,11 +53,6 @@ fn merge_other_tabs() {
     }
 }
 
-/// Returns whether a session is saved.
-pub fn has_session() -> bool {
-    read(SESSION).is_some()
-}
-
 /// Loads the saved session, if there is one. An unreadable session is moved to a `QUARANTINE` key, and the error says
 /// what is wrong with it and where it is now.
 pub fn load_session() -> Option<Result<Session, String>> {

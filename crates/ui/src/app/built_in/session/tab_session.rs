@@ -40,11 +40,6 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
     }
 }
 
-/// Returns whether this tab has saved a session.
-pub fn exists() -> bool {
-    has(KEY)
-}
-
 /// Returns the session that this tab saved before the current page loaded. It is removed from storage first, so that a
 /// bad session cannot crash the page on every load.
 pub fn take() -> Option<Session> {
