@@ -1,9 +1,10 @@
 // @ts-check
-// Writes a Rust client that compiles only while a release's documented API is intact. Each line pins one item.
+// Extends the Rust client that compiles only while the documented API of every release is intact. Each line pins one
+// item. The checks that the client has stay in place, and a release's new checks follow them.
 //
-// node script/checks/api/client.mjs RUSTDOC_JSON_FOLDER OUTPUT_FOLDER
+// node script/checks/api/client.mjs RUSTDOC_JSON_FOLDER CLIENT_FOLDER
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { isHidden, variantOf, Workspace } from './crates.mjs';
@@ -261,18 +262,26 @@ function* checks(syntax, [path, ...others], item) {
   }
 }
 
+/** Returns the checks of the client in this folder, in order. */
+function recordedChecks(/** @type {string} */ folder) {
+  const read = (/** @type {string} */ name) => readFileSync(join(folder, name), 'utf8');
+  const parts = [...read('lib.rs').matchAll(/^include!\("(.*)"\);/gm)].map(([, name]) => read(name));
+  return parts.flatMap(part => part.split(/\r?\n/)).filter(line => line.startsWith('/*'));
+}
+
 const [input, output] = process.argv.slice(2);
 const workspace = new Workspace(input);
 const items = [...workspace.documented].sort(([, one], [, other]) => (one.paths[0] < other.paths[0] ? -1 : 1));
-const lines = [];
+const recorded = recordedChecks(output);
+const pinned = new Set(recorded);
 for (const [item, { crate, paths }] of items) {
   for (const [label, code] of checks(new Syntax(workspace, crate), paths, item)) {
     if (code.includes(UNNAMED))
       console.error(`warning: ${label} is not pinned, because it involves an undocumented type`);
-    else lines.push(`/* ${label} */ const _: () = { ${code} };`);
+    else pinned.add(`/* ${label} */ const _: () = { ${code} };`);
   }
 }
-mkdirSync(output, { recursive: true });
+const lines = [...pinned];
 const main = [
   NOTICE,
   '',
@@ -291,4 +300,4 @@ for (let start = 0; start < lines.length; start += LINES_PER_FILE) {
   main.push(`include!("${name}");`);
 }
 writeFileSync(join(output, 'lib.rs'), `${main.join('\n')}\n`);
-console.log(`Wrote ${lines.length} checks of ${items.length} documented items to ${output}`);
+console.log(`Added ${lines.length - recorded.length} checks to the ${recorded.length} in ${output}`);
