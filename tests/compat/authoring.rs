@@ -1,5 +1,5 @@
-//! Checks that the text scripts, picked rounds, table choices and note origins of release `0fe6cea6` still open, from
-//! files, share links and sessions.
+//! Checks that the text scripts of releases `0fe6cea6` and `af1019e0` still open from files, share links and sessions,
+//! with their rounds, ballot labels, views, languages, table choices and note origins.
 
 use paxos_playground::export::{Format, export};
 use paxos_playground::history::{Run, Session};
@@ -12,30 +12,59 @@ use crate::matching::assert_compatible;
 use crate::narration::{paxos, summary};
 use crate::stored::attributes;
 
-const RELEASE: &str = "0fe6cea6";
+const RELEASES: [&str; 2] = ["0fe6cea6", "af1019e0"];
 
-/// Returns the cases in this file that do not open the code editor.
+/// The fields of [`added_fields`] that `0fe6cea6` recorded. Later releases record all.
+const FIRST_FIELDS: [&str; 5] = ["table", "rounds", "loopback", "scripted", "aboveOwnPromise"];
+
+/// Returns the cases in this file of each release, each with its `release`.
+fn all_cases(file: &str) -> Vec<Value> {
+    let mut all = Vec::new();
+    for release in RELEASES {
+        for mut case in json(release, file).as_array().unwrap().clone() {
+            case["release"] = release.into();
+            all.push(case);
+        }
+    }
+    all
+}
+
+/// Returns the cases in this file that have a run and do not open the code editor.
 fn built_in_cases(file: &str) -> Vec<Value> {
-    let mut cases = json(RELEASE, file).as_array().unwrap().clone();
-    cases.retain(|case| !case["query"].as_str().unwrap_or("").contains("code="));
+    let mut cases = all_cases(file);
+    cases.retain(|case| {
+        case["runs"] != 0 && !case["query"].as_str().unwrap_or("").contains("code=")
+    });
     cases
 }
 
-/// Returns those fields of a scenario file that this release added, in the form of the recordings.
-fn added_fields(file: &Value) -> Value {
-    let processes = file["processes"].as_array().unwrap().iter();
-    let rounds: Map<String, Value> = processes
-        .filter_map(|it| Some((it["id"].as_str()?.into(), it.get("rounds")?.clone())))
-        .collect();
+/// Returns those fields of a scenario file that the case's release recorded, in the form of the recordings.
+fn added_fields(case: &Value, file: &Value) -> Value {
+    let by_process = |field: &str| {
+        let processes = file["processes"].as_array().unwrap().iter();
+        let values: Map<String, Value> = processes
+            .filter_map(|process| {
+                Some((process["id"].as_str()?.into(), process.get(field)?.clone()))
+            })
+            .collect();
+        (!values.is_empty()).then_some(values)
+    };
     let mut fields = json!({
+        "protocol": file["protocol"],
         "table": file["table"],
-        "rounds": (!rounds.is_empty()).then_some(rounds),
+        "view": file["view"],
+        "lang": file["lang"],
+        "rounds": by_process("rounds"),
+        "labels": by_process("labels"),
         "loopback": file["network"]["loopback"],
         "scripted": file["network"]["scripted"],
         "aboveOwnPromise": file["rules"]["aboveOwnPromise"],
+        "textbook": file["rules"]["textbook"],
+        "break": file["rules"]["break"],
     });
+    let is_recorded = |name: &str| case["release"] != RELEASES[0] || FIRST_FIELDS.contains(&name);
     let present = fields.as_object_mut().unwrap();
-    present.retain(|_, value| !value.is_null());
+    present.retain(|name, value| !value.is_null() && is_recorded(name));
     fields
 }
 
@@ -69,11 +98,13 @@ fn assert_text(case: &Value, run: &Run) {
 fn assert_run(case: &Value, run: &Run) {
     let name = case["name"].as_str().unwrap();
     let mut expected = case["expect"].clone();
-    // This attribute describes the page, not the run.
-    expected.as_object_mut().unwrap().remove("data-ready");
+    // These attributes describe the page, not the run.
+    for attribute in ["data-ready", "lang"] {
+        expected.as_object_mut().unwrap().remove(attribute);
+    }
     assert_compatible(&expected, &attributes(run), name);
     // An embed has no title, panels or Share dialog to record.
-    if case["query"] == "?embed=" {
+    if case["query"].as_str().unwrap_or("").starts_with("?embed=") {
         return;
     }
     let tab = format!("{} – Paxos Playground", case["title"].as_str().unwrap());
@@ -82,7 +113,7 @@ fn assert_run(case: &Value, run: &Run) {
     let files = export(Format::Scenario, &run.played().unwrap()).unwrap();
     let file: Value = serde_json::from_str(&files[0].text).unwrap();
     assert_eq!(json!(commands(&file)), case["commands"], "{name}");
-    assert_eq!(added_fields(&file), case["fields"], "{name}");
+    assert_eq!(added_fields(case, &file), case["fields"], "{name}");
     if case.get("text").is_some() {
         assert_text(case, run);
     }
@@ -91,7 +122,7 @@ fn assert_run(case: &Value, run: &Run) {
 #[test]
 fn links_keep_their_text_rounds_and_table_and_can_be_shared_again() {
     let cases = built_in_cases("page-links.json");
-    assert_eq!(cases.len(), 6);
+    assert_eq!(cases.len(), 6 + 12);
     for case in cases {
         let run = Run::from_link(&case["fragment"].as_str().unwrap()[1..]).unwrap();
         assert_run(&case, &run);
@@ -102,7 +133,7 @@ fn links_keep_their_text_rounds_and_table_and_can_be_shared_again() {
 #[test]
 fn sessions_keep_their_text_rounds_and_table_and_can_be_saved_again() {
     let cases = built_in_cases("page-storage.json");
-    assert_eq!(cases.len(), 3);
+    assert_eq!(cases.len(), 3 + 6);
     for case in cases {
         let saved = case["localStorage"]["paxos-session"].as_str().unwrap();
         let session = Session::restore(saved).unwrap();
@@ -134,22 +165,29 @@ fn assert_exports(case: &Value, file: &str) {
         assert!(shown.contains(caption), "{file}: {caption} in {shown}");
     }
     let scenario: Value = serde_json::from_str(&scenario).unwrap();
-    assert_eq!(added_fields(&scenario), case["fields"], "{file}");
+    assert_eq!(added_fields(case, &scenario), case["fields"], "{file}");
     let titles = [&scenario["narration"]["title"], &scenario["title"]];
     match titles.into_iter().find(|title| title.is_string()) {
         Some(title) => assert_eq!(*title, case["title"], "{file}"),
-        // The recorded title is the figure's default.
-        None => assert!(figure.contains(case["title"].as_str().unwrap()), "{file}"),
+        // The recorded title is the figure's default, if there is one.
+        None => assert!(
+            case["title"]
+                .as_str()
+                .is_none_or(|title| figure.contains(title)),
+            "{file}"
+        ),
     }
 }
 
 #[test]
 fn files_give_the_same_runs_captions_fields_and_errors() {
-    let cases = json(RELEASE, "files/expected.json");
-    assert_eq!(cases.as_array().unwrap().len(), 10);
-    for case in cases.as_array().unwrap() {
+    let cases = all_cases("files/expected.json");
+    assert_eq!(cases.len(), 10 + 14);
+    for case in &cases {
         let name = case["file"].as_str().unwrap();
-        let path = folder(RELEASE).join("files").join(name);
+        let path = folder(case["release"].as_str().unwrap())
+            .join("files")
+            .join(name);
         let file = path.to_str().unwrap();
         if let Some(line) = case.get("line") {
             let output = paxos(&["run", file]);

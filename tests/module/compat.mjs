@@ -85,7 +85,7 @@ for (const release of ['1fe3534', '3deb79d', '1187049']) {
   });
 }
 
-for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02', '0fe6cea6']) {
+for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02', '0fe6cea6', 'af1019e0']) {
   test(`the element keeps the attributes and methods of ${release}`, () => {
     const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, 'element.json'), 'utf8'));
     for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
@@ -111,25 +111,34 @@ for (const [release, count] of [
   });
 }
 
-test('the text scripts, rounds and table choices of 0fe6cea6 give the same runs and errors', () => {
-  const read = file => readFileSync(join(fixtures, '0fe6cea6/files', file), 'utf8');
-  const cases = JSON.parse(read('expected.json')).filter(({ file }) => !isProgram(read(file)));
-  assert.equal(cases.length, 9);
-  for (const { file, run, line, fields } of cases) {
-    if (!run.met) {
-      // The module also refuses a false expectation, for which no line is recorded.
-      const message = new RegExp(`line ${line ?? '\\d+'}:`, 'i');
-      assert.throws(() => new paxos.Cluster(read(file)), { message }, file);
-    } else {
-      const cluster = new paxos.Cluster(read(file));
-      cluster.run();
-      const { time, chosen, violations } = cluster.state();
-      const actual = { at: time, events: cluster.events().length, chosen: chosen?.value ?? null, violations };
-      const { status: _status, met: _met, ...expected } = run;
-      assertCompatible(expected, actual, file);
-      const { table, processes } = JSON.parse(cluster.export('scenario')[0].text);
-      const rounds = Object.fromEntries(processes.filter(it => it.rounds).map(it => [it.id, it.rounds]));
-      assert.deepEqual({ table, rounds }, { table: fields.table, rounds: fields.rounds ?? {} }, file);
+for (const [release, count] of [
+  ['0fe6cea6', 9],
+  ['af1019e0', 14],
+]) {
+  test(`the text scripts and scenario files of ${release} give the same runs, fields and errors`, () => {
+    const read = file => readFileSync(join(fixtures, release, 'files', file), 'utf8');
+    const cases = JSON.parse(read('expected.json')).filter(({ file }) => !isProgram(read(file)));
+    assert.equal(cases.length, count);
+    for (const { file, run, line, fields } of cases) {
+      if (!run.met) {
+        // The module also refuses a false expectation, for which no line is recorded.
+        const message = new RegExp(`line ${line ?? '\\d+'}:`, 'i');
+        assert.throws(() => new paxos.Cluster(read(file)), { message }, file);
+      } else {
+        const cluster = new paxos.Cluster(read(file));
+        cluster.run();
+        const { time, chosen, violations, log } = cluster.state();
+        const actual = { at: time, events: cluster.events().length, chosen: chosen?.value ?? null, violations, log };
+        const { status: _status, met: _met, ...expected } = run;
+        assertCompatible(expected, actual, file);
+        const { table, view, lang, processes } = JSON.parse(cluster.export('scenario')[0].text);
+        const rounds = Object.fromEntries(processes.filter(it => it.rounds).map(it => [it.id, it.rounds]));
+        assert.deepEqual({ table, rounds }, { table: fields.table, rounds: fields.rounds ?? {} }, file);
+        const labels = Object.fromEntries(processes.map(({ id, labels: own }) => [id, own]));
+        for (const [name, value] of Object.entries({ view, lang, labels })) {
+          if (name in fields) assertCompatible(fields[name], value, `${file}: ${name}`);
+        }
+      }
     }
-  }
-});
+  });
+}

@@ -122,6 +122,8 @@ impl Host {
     /// Creates or overwrites a file.
     pub fn write(&self, name: &str, text: &str) {
         let file = self.folder.join(name);
+        fs::create_dir_all(file.parent().expect("the file is in the site"))
+            .expect("the site is writable");
         fs::write(file, text).unwrap_or_else(|error| panic!("{name}: {error}"));
         self.set_modified(name, self.modified.get());
     }

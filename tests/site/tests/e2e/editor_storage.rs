@@ -13,6 +13,8 @@ const LINKS_V2: &str = include_str!("../../../compat/971cde02/page-links.json");
 const STORAGE_V2: &str = include_str!("../../../compat/971cde02/page-storage.json");
 const LINKS_WITH_TEXT: &str = include_str!("../../../compat/0fe6cea6/page-links.json");
 const STORAGE_WITH_TEXT: &str = include_str!("../../../compat/0fe6cea6/page-storage.json");
+const LINKS_WITH_LABELS: &str = include_str!("../../../compat/af1019e0/page-links.json");
+const STORAGE_WITH_LABELS: &str = include_str!("../../../compat/af1019e0/page-storage.json");
 
 /// A script that copies its argument into local storage.
 const STORE: &str = "Object.assign(localStorage, arguments[0]); return null";
@@ -110,6 +112,19 @@ async fn assert_menu(page: &Page, entries: &Value) {
     }
 }
 
+/// Opens the list of scenarios, and asserts that it marks these as seen.
+async fn assert_seen(page: &Page, ids: &Value) {
+    page.open("?scenario=duel").await;
+    page.eval::<()>("document.querySelector('.opens-scenarios').click(); return null")
+        .await;
+    let seen =
+        "return [...document.querySelectorAll('.seen')].map(button => button.dataset.scenario)";
+    page.wait_until(&format!("{ids} are marked as seen"), async |page| {
+        page.eval::<Value>(seen).await == *ids
+    })
+    .await;
+}
+
 #[test]
 fn released_links_restore_title_code_and_verdict() {
     browser_test(async |page| {
@@ -181,6 +196,9 @@ fn assert_reopened(files: [&'static str; 2]) {
             if let Some(menu) = case.get("menu") {
                 assert_menu(&page, menu).await;
             }
+            if let Some(seen) = case.get("seen") {
+                assert_seen(&page, seen).await;
+            }
         }
     });
 }
@@ -193,4 +211,9 @@ fn released_v2_links_and_storage_open_where_they_were_left() {
 #[test]
 fn released_text_scripts_rounds_and_origins_open_where_they_were_left() {
     assert_reopened([STORAGE_WITH_TEXT, LINKS_WITH_TEXT]);
+}
+
+#[test]
+fn released_labels_views_languages_and_progress_open_where_they_were_left() {
+    assert_reopened([STORAGE_WITH_LABELS, LINKS_WITH_LABELS]);
 }
