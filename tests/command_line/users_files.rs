@@ -96,12 +96,7 @@ fn a_generated_name_replaces_only_an_export_and_a_given_name_any_file() {
             [0, 0],
             "{format}"
         );
-        let status = if matches!(format, "text" | "scenario") {
-            2
-        } else {
-            0
-        };
-        assert_eq!(export(&folder, "2"), status, "{format}");
+        assert_eq!(export(&folder, "2"), 0, "{format}");
     }
 }
 

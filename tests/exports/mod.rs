@@ -34,7 +34,7 @@ fn export_text(played: &Played, format: Format) -> String {
 }
 
 #[test]
-fn every_export_is_recognized_in_a_folder_but_a_scenario() {
+fn every_export_is_recognized_in_a_folder() {
     for format in Format::ALL {
         let runs =
             sampled_runs().filter(|(_, played)| format.speaks_of(played.scenario().setup.protocol));
@@ -46,10 +46,16 @@ fn every_export_is_recognized_in_a_folder_but_a_scenario() {
         }) {
             for ExportFile { name, text, .. } in export(format, &played).unwrap_or_default() {
                 let is_recognized = is_earlier_export(&with_checksum(&name, &text), &name, "");
-                assert_eq!(is_recognized, format != Format::Scenario, "{id}: {name}");
+                assert!(is_recognized, "{id}: {name}");
             }
         }
     }
+}
+
+#[test]
+fn a_scenario_that_a_user_has_written_is_not_an_export() {
+    let typed = r#"{"version": 1, "processes": [{"id": "A", "roles": ["acceptor"]}]}"#;
+    assert!(Scenario::parse(typed).is_ok() && !is_earlier_export(typed, "hello.json", ""));
 }
 
 fn play(id: &str) -> Played {

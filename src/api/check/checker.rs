@@ -4,7 +4,6 @@ use js_sys::Uint8Array;
 use paxos_playground::checker::{Part, Progress};
 use paxos_playground::question::Check;
 use paxos_playground::scenario::Scenario;
-use paxos_playground::scenario::text::{Compiled, is_script};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -153,9 +152,5 @@ impl CheckPart {
 }
 
 fn parse(scenario: Option<String>) -> Result<Option<Scenario>, JsError> {
-    let read = |text: String| match is_script(&text) {
-        true => Compiled::without_captions(&text).checked(),
-        false => Scenario::parse_json(&text),
-    };
-    Ok(scenario.map(read).transpose()?)
+    Ok(scenario.as_deref().map(Scenario::parse).transpose()?)
 }

@@ -1,9 +1,11 @@
 //! Tells an earlier export from a user's file, for commands that write into a folder under a generated name.
 //!
 //! An export is recognized by the way it begins. TLA+ files, which users often edit, also get a checksum. A scenario
-//! and a text diagram could as well be a user's own, so they are recognized only if nothing would change.
+//! is recognized by its exact formatting.
 
 use miniz_oxide::{MZ_ADLER32_INIT, mz_adler32_oxide};
+
+use crate::scenario::{Authoring, Scenario};
 
 /// The start of a TLA+ file's last line.
 const CHECKSUM: &str = r"\* paxos export replaces this file only while it has the checksum ";
@@ -80,6 +82,21 @@ fn begins_like(line: &str, pattern: &str) -> bool {
         .is_some_and(|rest| rest.contains(later))
 }
 
+/// Returns the first words of the first two rows of a text diagram, which are processes and their lifelines.
+fn row_starts(text: &str) -> impl Iterator<Item = Option<&str>> {
+    text.lines()
+        .take(2)
+        .map(|row| row.split_whitespace().next())
+}
+
+/// Returns whether a text is a scenario that exporting would not change.
+fn is_as_exported(text: &str) -> bool {
+    let (Ok(scenario), Ok(authoring)) = (Scenario::parse_json(text), Authoring::parse(text)) else {
+        return false;
+    };
+    authoring.to_json(&scenario).lines().eq(text.lines())
+}
+
 /// Returns whether an export with this name and text may replace the text that was `found` in a folder.
 pub fn is_earlier_export(found: &str, name: &str, text: &str) -> bool {
     // Comparing lines ignores what Git does to line endings.
@@ -88,6 +105,12 @@ pub fn is_earlier_export(found: &str, name: &str, text: &str) -> bool {
     }
     if let Some(line) = found.lines().find(|line| line.starts_with(CHECKSUM)) {
         return line == checksum_line(found.lines().filter(|other| *other != line));
+    }
+    if extension(name) == "txt" {
+        return row_starts(found).eq(row_starts(text));
+    }
+    if extension(name) == "json" && is_as_exported(found) {
+        return true;
     }
     let Some((_, patterns)) = OPENINGS.iter().find(|(known, _)| *known == extension(name)) else {
         return false;

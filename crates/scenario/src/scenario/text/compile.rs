@@ -49,17 +49,8 @@ type Describe = fn(&Action, &Performance, &Rehearsal) -> String;
 impl Compiled {
     /// Compiles a script.
     pub fn of(text: &str) -> Self {
-        Self::captioned_by(text, caption_of)
-    }
-
-    /// Like [`Compiled::of`], but leaves the captions of actions empty. The model checker's download needs none.
-    pub fn without_captions(text: &str) -> Self {
-        Self::captioned_by(text, no_caption)
-    }
-
-    fn captioned_by(text: &str, describe: Describe) -> Self {
         let script = Script::read(text);
-        let mut compiled = Self::of_script(&script, describe);
+        let mut compiled = Self::of_script(&script, caption_of);
         if let Some(problem) = compiled.error.as_mut().or(compiled.missed.first_mut()) {
             add_working_line(problem, &script, text);
         }
