@@ -9,6 +9,7 @@ mod checker;
 mod color_contrast;
 mod common_mistakes;
 mod conform;
+mod dead_ballots;
 mod exports;
 mod faults;
 mod features;

@@ -138,9 +138,9 @@ class PaxosDiagram extends HTMLElement {
       const [, from, , until] = drawn.part;
       const isGone = until !== undefined && until <= at;
       drawn.node.setAttribute('class', isGone || (isLog && from > at) ? 'absent' : from > at ? 'ahead' : '');
-      if (from <= at && from > (latest?.part[1] ?? 0)) latest = drawn;
+      if (!isGone && from <= at && from > (latest?.part[1] ?? 0)) latest = drawn;
     }
-    if (!isLog && !isWhole) this.#reveal(latest?.node);
+    if (!isWhole) this.#reveal(latest?.node);
   }
 
   /** Scrolls only this element, so that the stage stays in view. */

@@ -201,8 +201,10 @@ fn a_sequence_shows_faults_reports_and_late_messages() {
         +     |        |  P retries
         o----->        |  Prepare(2.P)
         < - - o        |  Promise(2.P), no vote
+        o-----?        |  Accept(2.P, tea) (not yet arrived)
         |     <--------o  Accept(1.Q, iced coffee) (late)
         |     o - - - ->  Nack(1.Q), promised 2.P
+        ? not yet arrived
         Nothing is chosen yet
     "#]]
     .assert_eq(&text(&script(DUEL), View::Sequence));
@@ -231,7 +233,7 @@ fn a_sequence_shows_a_change_of_leader() {
         :     |     @  Promise(2.S3), nothing to report
         :     |     +  S3 leads
         :     |     +  S3 fills slot 2 with a no-op: no vote is reported
-        :     |     +  S3 adopts the highest vote in slot 3: c
+        :     |     +  S3 already knows that c is chosen in slot 3
         :     <-----@  Accept(2.S3, slot 2, no-op)
         :     *     *  no-op is chosen in slot 2
         :     <-----@  Accept(2.S3, slot 3, c)
@@ -243,7 +245,8 @@ fn a_sequence_shows_a_change_of_leader() {
         :     o - - @  Accepted(2.S3, slot 4, d)
         @ to itself
         ? not yet arrived
-        Heartbeats, grants and votes sent to followers are not drawn.
+        24 votes sent to followers are not drawn.
+        4 messages to crashed processes are not drawn.
     "#]]
     .assert_eq(&text(&script(GAP), View::Sequence));
 }
@@ -378,11 +381,11 @@ fn long_values_that_differ_in_the_middle_stay_distinct() {
 }
 
 #[test]
-fn a_log_names_what_is_recovered_and_both_commands_of_a_conflict() {
+fn a_log_names_what_a_new_leader_knows_and_both_commands_of_a_conflict() {
     assert!(
         svg(&script(GAP), View::Log, 680.0)
             .unwrap()
-            .contains("slot 3, recovered")
+            .contains("slot 3, known to be chosen")
     );
     let conflict = "protocol multi-paxos\nservers A B\nquorums prepare 1, accept 1\nA proposes a\nA prepare -> A\nA accept -> A, no reply\n\
         B proposes b\nB prepare -> B\nB accept -> B\nexpect violation agreement";

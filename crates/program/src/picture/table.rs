@@ -76,7 +76,7 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
         columns: slots.iter().map(column).collect(),
         rows: servers().map(row).collect(),
         // Only `status()` reports entries that are not committed.
-        legend: &LEGEND[usize::from(longest.is_none())..],
+        legend: LEGEND[usize::from(longest.is_none())..].to_vec(),
         source: None,
     }
 }

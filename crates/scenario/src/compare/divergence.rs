@@ -73,7 +73,7 @@ struct Describer<'a, P: Protocol> {
 
 impl<'a, P: Protocol + 'static> Describer<'a, P> {
     fn new(run: &'a Run<P>) -> Self {
-        let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
+        let names = run.foreseeing(Names::new(&run.scenario().setup, run.cluster()));
         Self { run, names }
     }
 

@@ -27,9 +27,10 @@ use std::sync::{Arc, OnceLock};
 use litemap::LiteMap;
 
 use crate::base::ProcessId;
+use crate::base::Vote;
 use crate::protocol::{Any, Protocol};
 use crate::scenario::{Narration, Place, Scenario, View, tidy};
-use crate::simulation::{Cluster, Command, Event, Millis, SetupError};
+use crate::simulation::{Cluster, Command, Event, Millis, Names, SetupError};
 
 use super::branch::{BRANCH_COST, Branch, Recorded, commands_before};
 use super::identity::RunId;
@@ -83,6 +84,8 @@ pub struct Run<P: Protocol = Any> {
     recording: Recording<P>,
     /// The texts of all values on the current branch, indexed by value number.
     values: Vec<Arc<str>>,
+    /// [`Cluster::known_slots`] at the end of the current branch.
+    known_slots: Vec<(u32, Vote)>,
     /// The redo stack, with the most recent undo last.
     undone: Vec<Undone>,
     /// The id of the next branch to be opened.
@@ -241,6 +244,7 @@ impl<P: Protocol> Run<P> {
             view: None,
             stops: OnceLock::new(),
             values: Vec::new(),
+            known_slots: Vec::new(),
             branches: vec![Branch::first()],
             shown: 0,
             cut: None,
@@ -301,6 +305,14 @@ impl<P: Protocol> Run<P> {
     /// Returns the texts of all recorded values, indexed by value number. The cluster at the cursor may know fewer.
     pub fn values(&self) -> &[Arc<str>] {
         &self.values
+    }
+
+    /// Returns these names with what they need to describe the recorded events after the cursor.
+    #[doc(hidden)]
+    pub fn foreseeing<'a>(&'a self, names: Names<'a, P>) -> Names<'a, P> {
+        names
+            .knowing(&self.values)
+            .with_known_slots(&self.known_slots)
     }
 
     /// Returns the number of events before a position on the current branch.
@@ -527,6 +539,8 @@ impl<P: Protocol> Run<P> {
         // The cluster's values and the cached ones share a prefix, so copy only the new ones.
         let new = self.cluster.values().get(self.values.len()..);
         self.values.extend_from_slice(new.unwrap_or_default());
+        let new = self.cluster.known_slots().get(self.known_slots.len()..);
+        self.known_slots.extend_from_slice(new.unwrap_or_default());
         self.cursor = Position {
             steps: self.cursor.steps + 1,
             time: self.cluster.now(),

@@ -176,7 +176,7 @@ mod tests {
             // Leave out replies and results, because a result is known only once a server has computed it.
             let sentences = |run: &Run| -> Vec<String> {
                 let names = Names::new(&run.scenario().setup, run.cluster());
-                let names = names.knowing(run.values());
+                let names = run.foreseeing(names);
                 let recorded = run.recorded();
                 recorded
                     .iter()

@@ -23,6 +23,12 @@ pub trait Vocabulary {
         None
     }
 
+    /// Returns whether a new leader knew that the command that it proposes in a slot is already chosen there.
+    #[doc(hidden)]
+    fn was_known(&self, _slot: u32, _proposal: Vote) -> bool {
+        false
+    }
+
     /// Returns the token for a process's name, with invisible characters escaped.
     fn process(&self, id: ProcessId) -> Token {
         let name = self.name(id);

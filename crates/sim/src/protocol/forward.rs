@@ -227,6 +227,13 @@ impl Protocol for Any {
             else Seen::default())
     }
 
+    fn known_slots(observer: &AnyObserver) -> &[(u32, Vote)] {
+        match observer {
+            AnyObserver::Multi(observer) => Multi::known_slots(observer),
+            AnyObserver::Single(_) | AnyObserver::Naive(_) => &[],
+        }
+    }
+
     fn invariants(config: &AnyConfig) -> InvariantSet {
         forward!(config: AnyConfig => P::invariants(config))
     }

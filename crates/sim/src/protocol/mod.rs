@@ -43,6 +43,7 @@ mod name;
 mod nodes;
 mod obstacle;
 mod parameters;
+pub(crate) mod prospects;
 mod rounds;
 #[doc(hidden)]
 pub mod rule;
@@ -339,6 +340,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         process: ProcessId,
         node: &Self::Node,
     ) -> Seen;
+
+    /// Returns the proposals, with their slots, that new leaders already knew to be chosen.
+    #[doc(hidden)]
+    fn known_slots(_: &Self::Observer) -> &[(u32, Vote)] {
+        &[]
+    }
 
     /// Returns the invariants that apply to this protocol.
     fn invariants(config: &Self::Config) -> InvariantSet;

@@ -68,6 +68,7 @@ mod manual_delivery;
 mod network;
 mod observe;
 mod process;
+mod prospects;
 mod queue;
 mod quorum_text;
 mod reconfigure;

@@ -2,9 +2,9 @@
 //!
 //! The *observer* sees every step of every process, so it knows which values are chosen and which invariants hold.
 
-use crate::base::{Ballot, ProcessId, Quorums, Value};
-use crate::protocol::AnyObserver;
+use crate::base::{Ballot, ProcessId, Quorums, Value, Vote};
 use crate::protocol::multi::{Observer, Operation};
+use crate::protocol::{AnyObserver, Protocol};
 
 use super::Cluster;
 
@@ -72,7 +72,15 @@ impl Cluster {
 
     /// Returns the first two different commands that were chosen in a slot, if agreement is violated there.
     #[doc(hidden)]
-    pub fn conflict_in(&self, slot: u32) -> Option<[crate::base::Vote; 2]> {
+    pub fn conflict_in(&self, slot: u32) -> Option<[Vote; 2]> {
         self.log_observer()?.conflict(slot)
+    }
+}
+
+impl<P: Protocol> Cluster<P> {
+    /// Returns the proposals, with their slots, that new leaders already knew to be chosen. The list only grows.
+    #[doc(hidden)]
+    pub fn known_slots(&self) -> &[(u32, Vote)] {
+        P::known_slots(&self.observer)
     }
 }

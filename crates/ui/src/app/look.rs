@@ -42,7 +42,7 @@ impl<'a> Look<'a> {
     /// Lets the look name every value that is recorded in the run, even those proposed after the displayed moment.
     pub fn knowing(self, run: &'a Run) -> Self {
         Self {
-            names: self.names.knowing(run.values()),
+            names: run.foreseeing(self.names),
             ..self
         }
     }

@@ -2,18 +2,19 @@
 //!
 //! Time runs downward and arrows are horizontal, so a message is drawn at the time when it arrives or is lost.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::protocol::Milestone;
-use crate::simulation::{Envelope, Event, Fact, Millis};
+use crate::simulation::{Envelope, Event, Fact, MessageId, Millis};
 use crate::view::letters::columns;
 
 use super::film::{broken_rules, unusual_quorums};
 use super::language::comma_list;
 use super::names::{one_line, visible};
-use super::transcript::{Transcript, is_ignored};
+use super::transcript::{Disregard, Transcript, disregard};
 use super::wrap::wrapped;
 use crate::view::description::Described;
 
@@ -58,6 +59,9 @@ fn diagram<P: Described>(played: &Transcript<P>, notes: &[(usize, String)]) -> S
             0 | 1 => participant(ProcessId(0)),
             count => format!("p0,p{}", count - 1),
         },
+        orphans: orphans(played.events),
+        unseen: unseen(played),
+        waiting: played.cluster.count_under_way(),
     };
     out.heading();
     for says in broken_rules(setup)
@@ -84,22 +88,14 @@ fn diagram<P: Described>(played: &Transcript<P>, notes: &[(usize, String)]) -> S
         if let Some(event) = event.filter(|_| is_shown) {
             out.event(event, count - 1);
         }
+        if count == played.events.len() && *to >= now {
+            out.list_waiting();
+        }
         while let Some((_, text)) = notes.next_if(|note| note.0 <= count) {
             if is_shown {
                 out.long_note(text);
             }
         }
-    }
-    // These messages are in flight at the end of the run, so list them only if the end is shown.
-    let open = played.cluster.under_way();
-    for envelope in open.filter(|_| *to >= now && !played.cluster.is_scripted()) {
-        let message = played.message(&envelope.message);
-        let to = visible(&setup.spec(envelope.to).name);
-        let says = match envelope.held {
-            true => t!("{message} to {to} is held at the end"),
-            false => t!("{message} to {to} is in flight at the end"),
-        };
-        out.note(&participant(envelope.from), &says);
     }
     out.text
 }
@@ -115,6 +111,56 @@ struct Diagram<'a, P: Described> {
     text: String,
     /// The range of all participants, for notes about the whole cluster.
     all: String,
+    /// The messages whose senders crash while they are in flight.
+    orphans: BTreeSet<MessageId>,
+    /// The first message of each broadcast of a script that never moves, with the size of that broadcast.
+    unseen: BTreeMap<MessageId, usize>,
+    /// The number of messages in flight at the end that the diagram has not mentioned.
+    waiting: usize,
+}
+
+fn orphans<P: Described>(events: &[Event<P>]) -> BTreeSet<MessageId> {
+    let (mut senders, mut orphans) = (BTreeMap::new(), BTreeSet::new());
+    for event in events {
+        match &event.fact {
+            Fact::Sent(envelope) => _ = senders.insert(envelope.id, envelope.from),
+            Fact::Duplicated { envelope, of, .. } => {
+                senders.insert(envelope.id, envelope.from);
+                if orphans.contains(of) {
+                    orphans.insert(envelope.id);
+                }
+            }
+            Fact::Delivered(envelope) | Fact::Lost { envelope, .. } => {
+                _ = senders.remove(&envelope.id)
+            }
+            Fact::Crashed { process, .. } => {
+                let own = senders.iter().filter(|(_, sender)| *sender == process);
+                orphans.extend(own.map(|(id, _)| *id));
+            }
+            _ => {}
+        }
+    }
+    orphans
+}
+
+fn unseen<P: Described>(played: &Transcript<P>) -> BTreeMap<MessageId, usize> {
+    if !played.cluster.is_scripted() {
+        return BTreeMap::new();
+    }
+    let sent = played.events.iter().filter_map(|event| match &event.fact {
+        Fact::Sent(envelope) => Some(envelope),
+        _ => None,
+    });
+    let waiting = BTreeSet::from_iter(played.cluster.under_way().map(|envelope| envelope.id));
+    Vec::from_iter(sent)
+        .chunk_by(|one, next| one.from == next.from && one.message == next.message)
+        .filter(|broadcast| {
+            broadcast
+                .iter()
+                .all(|envelope| waiting.contains(&envelope.id))
+        })
+        .map(|broadcast| (broadcast[0].id, broadcast.len()))
+        .collect()
 }
 
 impl<P: Described> Diagram<'_, P> {
@@ -170,6 +216,46 @@ impl<P: Described> Diagram<'_, P> {
         self.note(&all, &says);
     }
 
+    /// Lists the messages that are in flight at the end of the run. Those of a script are only counted.
+    fn list_waiting(&mut self) {
+        let (played, count) = (self.played, self.waiting);
+        if played.cluster.is_scripted() {
+            if count > 0 {
+                self.note_over_all(t!("{count} more message has not arrived."
+                    | "{count} more messages have not arrived."));
+            }
+            return;
+        }
+        for envelope in played.cluster.under_way() {
+            let message = played.message(&envelope.message);
+            let to = visible(&played.setup().spec(envelope.to).name);
+            let says = if envelope.held {
+                t!("{message} to {to} is held at the end")
+            } else {
+                t!("{message} to {to} is in flight at the end")
+            };
+            self.note(&participant(envelope.from), &says);
+        }
+    }
+
+    /// Adds to a label that the sender has crashed since it sent the message, because its arrow suggests otherwise.
+    fn with_origin(&self, envelope: &Envelope<P::Message>, message: String) -> String {
+        if self.orphans.contains(&envelope.id) {
+            return t!("{message}, sent before the crash");
+        }
+        message
+    }
+
+    /// Says where a script sends a message that no line delivers or loses.
+    fn departure(&mut self, envelope: &Envelope<P::Message>) {
+        if let Some(count) = self.unseen.remove(&envelope.id) {
+            let message = self.played.message(&envelope.message);
+            let says = format!("{message} ({})", t!("not yet arrived"));
+            self.note(&participant(envelope.from), &says);
+            self.waiting -= count;
+        }
+    }
+
     fn event(&mut self, Event { at, fact }: &Event<P>, index: usize) {
         let (played, time) = (self.played, self.time(*at));
         let says = || match &time {
@@ -183,15 +269,14 @@ impl<P: Described> Diagram<'_, P> {
                 } else {
                     "-)"
                 };
-                // An ignored report would otherwise seem to contradict the proposal.
-                let is_uncounted = is_ignored(&played.names, played.events, index)
-                    && P::arrow(&played.names, played.cluster, envelope)
-                        .is_some_and(|it| !it.reports.is_empty());
-                let message = played.message(&envelope.message);
-                let says = if is_uncounted {
-                    t!("{message}, not counted")
-                } else {
-                    message
+                let has_report = P::arrow(&played.names, played.cluster, envelope)
+                    .is_some_and(|arrow| !arrow.reports.is_empty());
+                let message = self.with_origin(envelope, played.message(&envelope.message));
+                let says = match disregard(&played.names, played.events, index) {
+                    Some(Disregard::Ignored) => t!("{message}, ignored"),
+                    // The report would otherwise seem to contradict the proposal.
+                    Some(Disregard::Surplus) if has_report => t!("{message}, not counted"),
+                    _ => message,
                 };
                 self.arrow(line, *at, envelope, says);
             }
@@ -202,8 +287,10 @@ impl<P: Described> Diagram<'_, P> {
                     "-x"
                 };
                 let message = played.message(&envelope.message);
-                self.arrow(line, *at, envelope, t!("{message} is lost"));
+                let says = self.with_origin(envelope, t!("{message} is lost"));
+                self.arrow(line, *at, envelope, says);
             }
+            Fact::Sent(envelope) => self.departure(envelope),
             Fact::Crashed { process, .. }
             | Fact::Restarted { process, .. }
             | Fact::ClockChanged { process, .. }

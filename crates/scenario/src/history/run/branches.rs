@@ -211,6 +211,7 @@ impl<P: Protocol> Run<P> {
         // The cached texts of proposed values may include some that were proposed after the cursor on the old branch.
         // Clear them: `Run::record`, the caller, refills them from the cluster.
         self.values.clear();
+        self.known_slots.clear();
     }
 
     /// At a cut, switches to an existing branch that continues from here without a further command, so that stepping
@@ -262,6 +263,7 @@ impl<P: Protocol> Run<P> {
             );
             self.shown = index;
             self.values = cluster.values().to_vec();
+            self.known_slots = cluster.known_slots().to_vec();
             self.cluster = cluster;
             self.cursor = branch.end;
         }

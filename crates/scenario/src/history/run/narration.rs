@@ -392,7 +392,7 @@ impl<P: Protocol + 'static> Run<P> {
     }
 
     fn names(&self) -> Names<'_, P> {
-        Names::new(&self.scenario.setup, &self.cluster).knowing(&self.values)
+        self.foreseeing(Names::new(&self.scenario.setup, &self.cluster))
     }
 
     /// Finds the stops of a narration. If they may lie beyond the recording, simulates a copy of the run further.

@@ -1,7 +1,7 @@
 //! Summarizes the events of one line of a text script in a caption.
 
 use crate::base::i18n::{full_stop, list, sentences};
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, t};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, Vocabulary as _, Vote, t};
 use crate::protocol::{Any, Invariant};
 use crate::scenario::wording::sentence;
 use crate::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names};
@@ -238,6 +238,11 @@ pub fn describe(names: &Names, events: &[Event], are_replies: bool) -> String {
     caption.arrivals(events);
     for event in events {
         match act_in(event) {
+            Some((process, Act::Proposed(Some(slot), value, reason))) => {
+                let action = leader_action(names, &event.fact, (slot, value), reason);
+                let (_, actions) = caption.plan.get_or_insert((process, Vec::new()));
+                actions.push(action);
+            }
             Some((process, act)) => caption.add_act(process, act),
             None => caption.add_fact(&event.fact),
         }
@@ -470,26 +475,31 @@ impl Caption<'_> {
             ),
             Act::Silent => self.did(process, Deed::Ignore),
             Act::Learned => drop(self.learners.insert(process)),
-            Act::Proposed(Some(slot), value, reason) => {
-                let action = leader_action(&names.value_text(value), slot, reason);
-                self.plan
-                    .get_or_insert((process, Vec::new()))
-                    .1
-                    .push(action);
-            }
             Act::Finished(_) if !self.are_replies => self.progress.clear(),
             Act::Unneeded if !self.progress.is_empty() => {}
             act => {
                 self.is_elected |= matches!(act, Act::Elected);
-                self.progress = progress(names, &names.name(process), &act);
+                self.progress = progress(names, process, &act);
             }
         }
     }
 }
 
 /// Says what a leader does in a slot, without naming the leader: one sentence lists several of these.
-fn leader_action(value: &str, slot: u32, reason: Reason) -> String {
+fn leader_action(
+    names: &Names,
+    fact: &Fact,
+    (slot, value): (u32, Value),
+    reason: Reason,
+) -> String {
+    let ballot = match fact {
+        Fact::Step { step, .. } => step.summary().ballot,
+        _ => None,
+    };
+    let is_known = ballot.is_some_and(|ballot| names.was_known(slot, Vote { ballot, value }));
+    let value = names.value_text(value);
     match reason {
+        _ if is_known => t!("a leader’s action" @ "repeats the chosen “{value}” in slot {slot}"),
         Reason::Own => t!("a leader’s action" @ "proposes “{value}” in slot {slot}"),
         Reason::Adopted => t!("a leader’s action" @ "adopts “{value}” in slot {slot}"),
         Reason::Gap => t!("a leader’s action" @ "fills slot {slot} with “{value}”"),
@@ -499,9 +509,19 @@ fn leader_action(value: &str, slot: u32, reason: Reason) -> String {
     }
 }
 
-/// Says how far the proposer with this name has got.
-fn progress(names: &Names, name: &str, act: &Act) -> String {
+/// Says how far a proposer has got.
+fn progress(names: &Names, proposer: ProcessId, act: &Act) -> String {
+    let name = &names.name(proposer);
+    // A later line can send any lost message again.
+    let is_stuck = |slot| names.cluster().is_rejected_for_good(proposer, slot);
     match *act {
+        Act::CountedPromise(_) if is_stuck(None) => {
+            t!("{name} can no longer get a quorum of promises.")
+        }
+        Act::CountedVote(slot, _) if is_stuck(slot) => match slot {
+            None => t!("{name} can no longer get a quorum of votes."),
+            Some(slot) => t!("{name} can no longer get a quorum of votes in slot {slot}."),
+        },
         Act::Started(ballot, value) => {
             let ballot = names.ballot_text(ballot);
             match value.map(|value| names.value_text(value)) {

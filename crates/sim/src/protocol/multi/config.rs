@@ -10,7 +10,7 @@ use super::Mutations;
 #[derive(Debug, PartialEq, Eq)]
 pub struct Config {
     pub(super) quorums: Quorums,
-    pub(super) mutations: Mutations,
+    pub(crate) mutations: Mutations,
     /// Whether an acceptor sends a `Nack` when it refuses a ballot.
     pub(super) nack: bool,
     /// The processes in each role.

@@ -44,6 +44,8 @@ pub struct Observer {
     /// The slot, ballot and counted acceptors of each proposal whose leader uses a different configuration than the log
     /// defines. Only a broken rule causes that.
     voter_overrides: Vec<(u32, Ballot, Quorums)>,
+    /// Each slot that a new leader has already learned and proposes again, with its ballot and the chosen command.
+    pub(super) known_slots: Vec<(u32, Vote)>,
 }
 
 /// What the observer knows about one command. In the slot fields, 0 means none.
@@ -93,6 +95,8 @@ struct Executed {
     count: usize,
     /// Whether it has executed each command, indexed by value.
     commands: Vec<bool>,
+    /// Whether it has learned each slot, indexed by slot.
+    learned: Vec<bool>,
 }
 
 impl Observer {
@@ -111,6 +115,7 @@ impl Observer {
             checks_invariants: true,
             membership: membership.map(Box::new),
             voter_overrides: Vec::new(),
+            known_slots: Vec::new(),
         }
     }
 
@@ -152,6 +157,7 @@ impl Observer {
                 (known.proposed_at, known.proposed_to) = (now, is_new.then_some(process));
             }
         }
+        self.track_knowledge(process, step);
         let mut seen = match *step {
             Step::Acceptor(AcceptorStep::Voted { slot, vote, .. }) => {
                 self.saw_vote(config, process, slot, vote)
@@ -195,6 +201,32 @@ impl Observer {
             seen.broken = InvariantSet::EMPTY;
         }
         seen
+    }
+
+    /// Records which slots a process has learned, and which of them it proposes again as a new leader.
+    fn track_knowledge(&mut self, process: ProcessId, step: &Step) {
+        let learned = &mut self.logs[usize::from(process.0)].learned;
+        match *step {
+            Step::Replica(ReplicaStep::Learned { slot, .. } | ReplicaStep::Heard { slot, .. }) => {
+                learned.resize(learned.len().max(slot as usize + 1), false);
+                learned[slot as usize] = true;
+            }
+            Step::Leader(LeaderStep::Elected {
+                ballot,
+                from,
+                reported,
+                ..
+            }) => {
+                let mut slots = Vec::from_iter(from..=reported);
+                slots.retain(|&slot| learned.get(slot as usize) == Some(&true));
+                for slot in slots {
+                    if let (Some(chosen), None) = (self.chosen(slot), self.conflict(slot)) {
+                        self.known_slots.push((slot, Vote { ballot, ..chosen }));
+                    }
+                }
+            }
+            _ => {}
+        }
     }
 
     /// Records that a command was proposed. Only the first proposal of a command counts for real-time order.

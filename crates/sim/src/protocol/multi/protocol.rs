@@ -374,6 +374,10 @@ impl Protocol for Multi {
         Seen::default()
     }
 
+    fn known_slots(observer: &Observer) -> &[(u32, Vote)] {
+        &observer.known_slots
+    }
+
     fn invariants(config: &Config) -> InvariantSet {
         let of_leases = InvariantSet::of(config.extensions.lease.map(|_| Invariant::FreshReads));
         ProtocolName::MultiPaxos.invariants().union(of_leases)

@@ -162,11 +162,13 @@ impl Sentences<'_> {
                 source,
                 ..
             } => {
+                let is_known = self.0.was_known(slot, Vote { ballot, value });
                 let (value, ballot) = (self.0.value(value), self.ballot(ballot));
-                self.with_source(
-                    tp!("{me} proposes {value} in slot {slot}, ballot {ballot}"),
-                    source,
-                )
+                let event = tp!("{me} proposes {value} in slot {slot}, ballot {ballot}");
+                if is_known {
+                    return tp!("{event}: it already knows that this value is chosen");
+                }
+                self.with_source(event, source)
             }
             LeaderStep::Deferred { slot, command } => {
                 let command = self.0.value(command);

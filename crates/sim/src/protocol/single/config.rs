@@ -15,7 +15,7 @@ use super::{Mutation, Mutations, PrepareTo};
 #[derive(Debug, PartialEq, Eq)]
 pub struct Config {
     pub(super) quorums: Quorums,
-    pub(super) mutations: Mutations,
+    pub(crate) mutations: Mutations,
     pub(super) prepare_to: PrepareTo,
     pub(super) nack: bool,
     pub(super) starts_above_promise: bool,

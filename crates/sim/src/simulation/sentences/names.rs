@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use crate::base::i18n::{list, translate};
 use crate::base::{
-    Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, shorten, shorten_name, t, tp,
+    Ballot, Phrase, ProcessId, ProcessSet, Token, Value, Vocabulary, Vote, shorten, shorten_name,
+    t, tp,
 };
 use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
@@ -27,6 +28,8 @@ pub struct Names<'a, P: Protocol = Any> {
     /// reply to a client carries.
     pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
+    /// See [`Cluster::known_slots`].
+    known_slots: &'a [(u32, Vote)],
     /// The maximum number of characters of a value.
     pub(super) value_limit: usize,
     /// The maximum number of characters of the proposer's name in a ballot.
@@ -80,6 +83,10 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         }
     }
 
+    fn was_known(&self, slot: u32, proposal: Vote) -> bool {
+        self.known_slots.contains(&(slot, proposal))
+    }
+
     fn result_text(&self, by: Option<ProcessId>, command: Value, after: u32) -> Option<String> {
         let cluster = self.built_in.filter(|its| its.is_request(command))?;
         // If the replying server is not given, the result is shown only if all servers that have one agree on it.
@@ -120,6 +127,7 @@ impl<'a, P: Protocol> Names<'a, P> {
             cluster,
             built_in: None,
             values: cluster.values(),
+            known_slots: cluster.known_slots(),
             value_limit: MAX_VALUE_CHARS,
             name_limit: MAX_VALUE_CHARS,
         }
@@ -131,9 +139,24 @@ impl<'a, P: Protocol> Names<'a, P> {
         self.setup
     }
 
+    /// Returns the cluster that the values come from.
+    #[doc(hidden)]
+    pub fn cluster(&self) -> &'a Cluster<P> {
+        self.cluster
+    }
+
     /// Returns these names with another table of values, for events that are later than the cluster's state.
     pub fn knowing(self, values: &'a [Arc<str>]) -> Self {
         Self { values, ..self }
+    }
+
+    /// Like [`Names::knowing`], for [`Cluster::known_slots`].
+    #[doc(hidden)]
+    pub fn with_known_slots(self, known_slots: &'a [(u32, Vote)]) -> Self {
+        Self {
+            known_slots,
+            ..self
+        }
     }
 
     /// Returns these names with values cut to `value_limit` characters, and the proposer's name in a ballot to half

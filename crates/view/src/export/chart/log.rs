@@ -1,70 +1,118 @@
-//! The log view: the table of a replicated log that animations show too, with room for whole names and commands. Slots
-//! that do not fit continue in a further band below.
+//! The log view: the table of a replicated log that animations show too, with room for whole names and commands.
+//!
+//! It has a *panel* for each state of the log that a note is about, and one for the end of the run. Slots that do not
+//! fit continue in a further *band* below.
+
+mod drawing;
+
+use std::cmp::Reverse;
 
 use crate::base::i18n::list;
-use crate::base::{phrase, t};
-use crate::export::film::{Grid, Script};
+use crate::base::{ProcessId, Value, phrase, t, tp};
+use crate::export::film::Script;
 use crate::export::language::comma_list;
-use crate::simulation::{Cluster, Event, Fact};
+use crate::protocol::{HasKind as _, Kind};
+use crate::simulation::{Cluster, Envelope, Event, Fact};
 use crate::view::description::{Described, Moment, Tabulator};
-use crate::view::element::Element;
 use crate::view::frame::Frame;
-use crate::view::geometry::Point;
 use crate::view::gist::Gist;
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
-use super::sheet::{MARGIN, Sheet};
 use super::source::Source;
 
 /// The most slots that are shown. A longer log shows its newest.
 const MAX_SLOTS: usize = 24;
 
-/// A replicated log at the end of a run.
+/// A replicated log at its notes, and at the end of a run.
 pub struct Log<'a, P: Described> {
     source: &'a Source<'a, P>,
+    script: &'a Script<P>,
     tabulator: Box<dyn Tabulator<P>>,
     /// The index of an event, its slot, and what it does there.
     remarks: Vec<(usize, u32, Remark)>,
-    last: Table,
+    panels: Vec<Panel>,
+}
+
+/// One state of the log.
+struct Panel {
+    table: Table,
+    /// The sentence on the commands in flight that no entry shows.
+    in_flight: Option<String>,
+    /// The number of events up to the last moment that it stands for.
+    events: usize,
+    /// The indexes of the notes that are about it.
+    notes: Vec<usize>,
 }
 
 /// What the entries of a slot do not show.
 enum Remark {
     /// A new leader has adopted a vote.
     Recovered,
+    /// A new leader has proposed a command that it knew to be chosen.
+    Known,
     /// These two commands are chosen.
     Conflict(String),
 }
 
 impl<'a, P: Described> Log<'a, P> {
-    pub fn of(source: &'a Source<'a, P>) -> Option<Self> {
+    pub fn of(source: &'a Source<'a, P>, script: &'a Script<P>) -> Option<Self> {
         let mut log = Self {
             source,
+            script,
             tabulator: P::tabulator(source.setup)?,
             remarks: Vec::from_iter(
                 (0..source.events.len()).filter_map(|index| remark(source, index)),
             ),
-            last: Table::default(),
+            panels: Vec::new(),
         };
-        log.last = log.table(source.cluster, source.events.len());
-        // Leave out the empty slots at the end.
-        let is_used = |&index: &usize| {
-            log.last
-                .rows
-                .iter()
-                .any(|row| row.cells[index].mark != Mark::Empty)
-        };
-        let count = (0..log.last.columns.len()).rfind(is_used).unwrap_or(0) + 1;
-        log.last = slots(
-            &log.last,
-            &log.last,
-            log.last.columns.get(..count).unwrap_or_default(),
-        );
+        let mut run = script.run.clone();
+        run.seek_to(script.stops.start.unwrap_or_default());
+        for (note, &(events, _)) in source.notes.iter().enumerate() {
+            while run.events().len() < events && run.step() {}
+            log.add_panel(run.cluster(), events, vec![note]);
+        }
+        log.add_panel(source.cluster, source.events.len(), Vec::new());
+        let has = |mark| log.panels.iter().any(|panel| panel.table.has(mark));
+        let mut legend = Vec::new();
+        for &entry @ (mark, _) in log.panels.iter().flat_map(|panel| &panel.table.legend) {
+            if has(mark) && !legend.contains(&entry) {
+                legend.push(entry);
+            }
+        }
+        for panel in &mut log.panels {
+            panel.table.legend.clear();
+        }
+        log.panels.last_mut()?.table.legend = legend;
         Some(log)
     }
 
-    /// Returns the log after this many events, and says in it what those did to each slot.
-    fn table(&self, cluster: &Cluster<P>, events: usize) -> Table {
+    /// Adds the state after this many events, or extends the last panel if that has the same.
+    fn add_panel(&mut self, cluster: &Cluster<P>, events: usize, notes: Vec<usize>) {
+        let (table, in_flight) = self.state(cluster, events);
+        // Leave out the empty slots at the end.
+        let is_used = |&index: &usize| table.rows.iter().any(|row| !is_blank(&row.cells[index]));
+        let count = (0..table.columns.len()).rfind(is_used).unwrap_or(0) + 1;
+        let table = slots(
+            &table,
+            &table,
+            table.columns.get(..count).unwrap_or_default(),
+        );
+        match self.panels.last_mut() {
+            Some(last) if last.table == table => {
+                (last.events, last.in_flight) = (events, in_flight);
+                last.notes.extend(notes);
+            }
+            _ => self.panels.push(Panel {
+                table,
+                in_flight,
+                events,
+                notes,
+            }),
+        }
+    }
+
+    /// Returns the log after this many events, which says what those did to each slot, and [`Panel::in_flight`].
+    fn state(&self, cluster: &Cluster<P>, events: usize) -> (Table, Option<String>) {
         let setup = self.source.setup;
         let moment = Moment {
             names: P::names(setup, cluster),
@@ -72,102 +120,83 @@ impl<'a, P: Described> Log<'a, P> {
         };
         let mut table = self.tabulator.table(&moment, MAX_SLOTS);
         for column in &mut table.columns {
+            let slot = column.key;
             let own = self
                 .remarks
                 .iter()
-                .filter(|it| it.0 < events && it.1 as usize == column.key);
+                .filter(|(event, key, _)| *event < events && *key as usize == slot);
             for (.., remark) in own {
                 match remark {
-                    Remark::Recovered => {
-                        column.title = phrase![t!("slot {slot}, recovered", slot = column.key)]
-                    }
+                    Remark::Recovered => column.remark = Some(t!("a slot" @ "recovered")),
+                    Remark::Known => column.remark = Some(t!("known to be chosen")),
                     Remark::Conflict(values) => column.summary.clone_from(values),
                 }
             }
         }
-        table
+        let in_flight = self.add_in_flight(&mut table, cluster, events);
+        (table, in_flight)
+    }
+
+    /// Writes each command that is sent, but has reached no acceptor, into the empty entries of its receivers. Returns
+    /// a sentence on those that have no such entry.
+    fn add_in_flight(
+        &self,
+        table: &mut Table,
+        cluster: &Cluster<P>,
+        events: usize,
+    ) -> Option<String> {
+        let source = self.source;
+        let has_arrived = |request: &Envelope<P::Message>| {
+            let is_arrival = |event: &Event<P>| matches!(&event.fact, Fact::Delivered(other) if other.message == request.message);
+            let earlier = source.events[..events].iter().rev();
+            earlier
+                .take_while(|event| event.at >= request.sent)
+                .any(is_arrival)
+        };
+        let mut requests = Vec::from_iter(cluster.under_way());
+        requests.retain(|envelope| {
+            envelope.message.kind() == Kind::Accept && !envelope.copy && !has_arrived(envelope)
+        });
+        // An entry has room for one command, so the newest comes first.
+        requests.sort_by_key(|envelope| Reverse(envelope.id));
+        // Each slot and command, and whether an entry shows it.
+        let mut commands: Vec<((u32, Value), bool)> = Vec::new();
+        for envelope in requests {
+            let slot = P::style_of(source.setup, envelope).slot;
+            let Some(command @ (slot, value)) = slot.zip(P::subject(&envelope.message).1) else {
+                continue;
+            };
+            let text = source.names.value_text(value);
+            let is_shown = write_in_flight(table, envelope.to, slot as usize, text);
+            match commands.iter_mut().find(|(other, _)| *other == command) {
+                Some((_, was_shown)) => *was_shown |= is_shown,
+                None => commands.push((command, is_shown)),
+            }
+        }
+        commands.retain(|(_, is_shown)| !is_shown);
+        commands.sort_by_key(|&((slot, _), _)| slot);
+        let names = commands.iter().map(|&((slot, value), _)| {
+            t!(
+                "{item} in slot {slot}",
+                item = source.names.value_text(value)
+            )
+        });
+        (!commands.is_empty()).then(|| {
+            t!(
+                "Sent, but not yet arrived: {commands}.",
+                commands = comma_list(names)
+            )
+        })
     }
 
     pub fn shows_choice(&self) -> bool {
-        self.last.columns.iter().any(|it| it.tone == Tone::Chosen)
+        let mut columns = self.panels.iter().flat_map(|panel| &panel.table.columns);
+        columns.any(|column| column.tone == Tone::Chosen)
     }
 
-    /// Draws the log. With `replayed`, the sheet also gets its earlier states.
-    pub fn draw(&self, sheet: &mut Sheet, replayed: Option<&Script<P>>) {
-        let (first, bands) = (sheet.parts.len(), self.lay_out(sheet));
-        // The parts that are in view, by their index in the sheet.
-        let mut shown: Vec<usize> = Vec::new();
-        let mut show = |sheet: &mut Sheet, table: &Table, events: usize| {
-            let mut parts = self.parts(&bands, table);
-            shown.retain(|&index| {
-                let part = &mut sheet.parts[index];
-                let same = parts.iter().position(|it| *it == part.element);
-                part.until = same.is_none().then_some(events);
-                same.map(|same| parts.remove(same)).is_some()
-            });
-            for part in parts {
-                shown.push(sheet.parts.len());
-                sheet.add(events, part);
-            }
-        };
-        let Some(script) = replayed else {
-            return show(sheet, &self.last, 0);
-        };
-        let mut run = script.run.clone();
-        run.seek_to(script.stops.start.unwrap_or_default());
-        let mut table = self.table(run.cluster(), run.events().len());
-        show(sheet, &table, 0);
-        while run.cursor().steps < script.run.cursor().steps && run.step() {
-            let next = self.table(run.cluster(), run.events().len());
-            if next != table {
-                table = next;
-                show(sheet, &table, run.events().len());
-            }
-        }
-        // A column's background may appear after its cells, but must be painted before them.
-        let (backgrounds, others): (Vec<_>, Vec<_>) = sheet
-            .parts
-            .drain(first..)
-            .partition(|part| part.element.tag == "rect");
-        sheet.parts.extend(backgrounds.into_iter().chain(others));
-    }
-
-    /// Places the bands, each with the numbers of its notes above it, and returns their grids.
-    fn lay_out(&self, sheet: &mut Sheet) -> Vec<Grid> {
-        let (grid, columns) = (
-            Grid::fitting(self.source.setup, &self.last, sheet.room()),
-            &self.last.columns,
-        );
-        let notes = self.source.notes.iter().enumerate();
-        let notes = Vec::from_iter(
-            notes.map(|(note, &(events, _))| (self.column_of(note), (note, events))),
-        );
-        let band = |first: usize| {
-            let (top, table) = (sheet.y, self.band(&self.last, first, grid.columns));
-            let (unmarked, _) = grid.placed(&table, Point { x: MARGIN, y: top }, sheet.room());
-            let mut mark = |column: Option<usize>, (x, width): (f64, f64)| {
-                let own = notes.iter().filter(|it| it.0 == column).map(|it| it.1);
-                sheet.add_marks(&Vec::from_iter(own), x, top - 3.0, width);
-            };
-            for place in 0..table.columns.len() {
-                mark(Some(first + place), unmarked.column(place));
-            }
-            if first == 0 {
-                let (x, width) = unmarked.column(0);
-                let corner = x - width / 2.0 - MARGIN;
-                mark(None, (MARGIN + corner / 2.0, corner));
-            }
-            let y = sheet.y + if sheet.y > top { 3.0 } else { 0.0 };
-            let (grid, height) = grid.placed(&table, Point { x: MARGIN, y }, sheet.room());
-            sheet.y = y + height;
-            grid
-        };
-        (0..columns.len()).step_by(grid.columns).map(band).collect()
-    }
-
-    /// Returns the column of the slot that a note is about: the last one with a remark in the part of the story that
+    /// Returns the slot that a note is about: the last one with a remark in the part of the story that
     /// the note ends, or else that of its latest message. A note on a crash, for example, has none.
-    fn column_of(&self, note: usize) -> Option<usize> {
+    fn slot_of(&self, note: usize) -> Option<usize> {
         let end = self.source.notes[note].0;
         let start = self.source.breaks.iter().rfind(|&&it| it < end);
         let events = start.map_or(0, |&it| it)..end;
@@ -183,54 +212,88 @@ impl<'a, P: Described> Log<'a, P> {
             .rfind(|it| events.contains(&it.0))
             .map(|it| it.1);
         let slot = remarked.or_else(|| self.source.events[events].iter().rev().find_map(sent))?;
-        self.last
-            .columns
-            .iter()
-            .position(|it| it.key as u32 == slot)
+        Some(slot as usize)
     }
 
-    /// Returns the part of a state of the log that is in the band of `count` columns from `first` on.
-    fn band(&self, table: &Table, first: usize, count: usize) -> Table {
-        let end = (first + count).min(self.last.columns.len());
-        let mut band = slots(table, &self.last, &self.last.columns[first..end]);
-        if end < self.last.columns.len() {
-            band.legend = &[];
-        }
-        band
-    }
-
-    /// Draws one state of the log, in the layout of its last.
-    fn parts(&self, bands: &[Grid], table: &Table) -> Vec<Element> {
-        let draw = |(index, grid): (usize, &Grid)| {
-            let band = self.band(table, index * grid.columns, grid.columns);
-            grid.draw(&band, self.source.setup).concat()
-        };
-        bands.iter().enumerate().flat_map(draw).collect()
-    }
-
-    /// Describes each slot in a sentence.
+    /// Describes each slot of each panel in a sentence, followed by the panel's notes.
     pub fn sentences(&self) -> Vec<String> {
-        let slot = |(index, column): (usize, &Column)| {
-            let cells = self.last.rows.iter().map(|row| (row.id, &row.cells[index]));
-            let entries = cells.filter(|(_, cell)| cell.mark != Mark::Empty);
-            let entries = entries.map(|(id, cell)| {
-                t!(
-                    "{name} has {command} {ballot}",
-                    name = self.source.name(id),
-                    command = cell.text,
-                    ballot = cell.detail
-                )
-            });
-            let label = format!("{} {}", column.title, column.summary);
-            t!("{label}: {text}", text = comma_list(entries))
-        };
-        self.last.columns.iter().enumerate().map(slot).collect()
+        let mut sentences = Vec::new();
+        for Panel {
+            table,
+            in_flight,
+            notes,
+            ..
+        } in &self.panels
+        {
+            for (index, column) in table.columns.iter().enumerate() {
+                let cells = table.rows.iter().map(|row| (row.id, &row.cells[index]));
+                let entries = cells.filter(|(_, cell)| cell.mark != Mark::Empty);
+                let entries = entries.map(|(id, cell)| {
+                    t!(
+                        "{name} has {command} {ballot}",
+                        name = self.source.name(id),
+                        command = cell.text,
+                        ballot = cell.detail
+                    )
+                });
+                let mut cells = table.rows.iter().map(|row| &row.cells[index]);
+                let sent = cells.find(|cell| cell.mark == Mark::Empty && !is_blank(cell));
+                let text = comma_list(
+                    entries.chain(sent.map(|cell| format!("{} {}", cell.text, cell.detail))),
+                );
+                let title = [column.title.to_string()]
+                    .into_iter()
+                    .chain(column.remark.map(String::from));
+                let label = format!("{} {}", comma_list(title), column.summary);
+                if !text.is_empty() {
+                    sentences.push(t!("{label}: {text}"));
+                }
+            }
+            sentences.extend(in_flight.clone());
+            sentences.extend(notes.iter().map(|&note| self.source.notes[note].1.clone()));
+        }
+        sentences
     }
+}
+
+fn is_blank(cell: &Cell) -> bool {
+    cell.mark == Mark::Empty && cell.text.is_empty()
+}
+
+/// Writes a command in flight into an entry, if that is empty. Returns whether the entry then shows the command.
+fn write_in_flight(table: &mut Table, receiver: ProcessId, slot: usize, text: String) -> bool {
+    let next = table.columns.last().map_or(1, |column| column.key + 1);
+    for key in next..=slot.min(next + MAX_SLOTS) {
+        table.columns.push(Column {
+            key,
+            title: phrase![t!("slot {slot}", slot = key)],
+            ..Column::default()
+        });
+        for row in &mut table.rows {
+            row.cells.push(Cell {
+                mark: Mark::Empty,
+                ..Cell::default()
+            });
+        }
+    }
+    let column = table.columns.iter().position(|column| column.key == slot);
+    let row = table
+        .rows
+        .iter_mut()
+        .find(|row| row.id == receiver && row.is_up);
+    let Some(cell) = row.zip(column).map(|(row, column)| &mut row.cells[column]) else {
+        return false;
+    };
+    if is_blank(cell) {
+        (cell.text, cell.detail) = (text.clone(), tp!("in flight"));
+    }
+    cell.text == text
 }
 
 fn remark<P: Described>(source: &Source<P>, index: usize) -> Option<(usize, u32, Remark)> {
     match source.events[index].fact {
         Fact::Step { process, ref step } => match P::gist(&source.names, process, step)? {
+            Gist::Adopts(it) if it.is_known => Some((index, it.slot?, Remark::Known)),
             Gist::Adopts(it) if !it.is_ignored => Some((index, it.slot?, Remark::Recovered)),
             _ => None,
         },
@@ -280,7 +343,7 @@ fn slots(table: &Table, last: &Table, columns: &[Column]) -> Table {
     Table {
         columns: columns.iter().map(column).collect(),
         rows: last.rows.iter().map(row).collect(),
-        legend: last.legend,
+        legend: last.legend.clone(),
         source: None,
     }
 }

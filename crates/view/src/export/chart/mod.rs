@@ -175,8 +175,8 @@ impl Chart {
                 )
             }
             View::Log => {
-                let it = Log::of(&source).ok_or_else(|| unsuitable(&source, View::Log))?;
-                it.draw(&mut sheet, request.has_history.then_some(script));
+                let it = Log::of(&source, script).ok_or_else(|| unsuitable(&source, View::Log))?;
+                it.draw(&mut sheet, request);
                 (
                     t!("The servers’ logs, slot by slot."),
                     Vec::new(),
@@ -185,10 +185,14 @@ impl Chart {
                 )
             }
         };
-        let footer = source.footer(shows_choice);
+        let mut footer = source.footer(shows_choice);
+        if request.view == View::Log {
+            // Each of its notes stands below the state that it is about.
+            footer.notes.clear();
+        }
         sheet.add_key(&footer, key);
         if request.notes == Notes::Text {
-            sheet.add_notes(&footer.notes);
+            sheet.add_notes(footer.notes.iter().enumerate());
         }
         let outcome = source.status().map(|(text, _)| text);
         let notes = footer.notes.into_iter().map(|note| note.1);

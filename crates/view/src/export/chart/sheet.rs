@@ -133,11 +133,11 @@ impl Sheet {
         }
     }
 
-    /// Adds the text of the notes.
-    pub fn add_notes(&mut self, notes: &[(usize, String)]) {
-        for (index, (events, text)) in notes.iter().enumerate() {
+    /// Adds the text of notes, each with its index.
+    pub fn add_notes<'a>(&mut self, notes: impl Iterator<Item = (usize, &'a (usize, String))>) {
+        for (place, (index, (events, text))) in notes.enumerate() {
             let block = Block::new(text, Look::Bare, INK, self.room() - MARK - 8.0);
-            let top = self.y + if index == 0 { 12.0 } else { 8.0 };
+            let top = self.y + if place == 0 { 12.0 } else { 8.0 };
             let note = Element::default()
                 .with(mark(index, MARGIN + MARK / 2.0, top + LINE / 2.0))
                 .with(block.draw(MARGIN + MARK + 8.0, top, Align::Left));

@@ -4,11 +4,11 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Vote, t};
 use crate::export::film::{Script, broken_rules, unusual_quorums};
 use crate::export::language::comma_list;
 use crate::export::names::visible;
-use crate::export::transcript::is_ignored;
-use crate::simulation::{Cluster, Event, Fact, LossReason, Names, Setup, Stored};
+use crate::export::transcript::{Disregard, disregard};
+use crate::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names, Nth, Setup, Stored};
 use crate::view::description::{Described, Moment};
 use crate::view::frame::Frame;
-use crate::view::gist::Adoption;
+use crate::view::gist::{Adoption, Gist};
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::table::Tone;
 
@@ -77,8 +77,39 @@ impl<'a, P: Described> Source<'a, P> {
         }
     }
 
-    pub fn is_ignored(&self, index: usize) -> bool {
-        is_ignored(&self.names, &self.events, index)
+    pub fn disregard(&self, index: usize) -> Option<Disregard> {
+        disregard(&self.names, &self.events, index)
+    }
+
+    /// Returns whether an event ends what a process was doing: it crashes, or starts a ballot.
+    pub fn is_fresh_start(&self, event: &Event<P>, id: ProcessId) -> bool {
+        match &event.fact {
+            Fact::Crashed { process, .. } => *process == id,
+            Fact::Step { process, step } if *process == id => {
+                matches!(P::gist(&self.names, id, step), Some(Gist::Starts(..)))
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns whether a copy that moves in the event with this index is a retransmission. A script has to duplicate a
+    /// message before it is lost, but its reader sees the sender repeat it, unless the sender has moved on.
+    pub fn is_resent(&self, index: usize, copy: &Envelope<P::Message>) -> bool {
+        if !copy.copy || !self.cluster.is_scripted() {
+            return false;
+        }
+        let is_original =
+            |other: &Envelope<P::Message>| !other.copy && Nth::of(other) == Nth::of(copy);
+        let mut is_lost = false;
+        for event in self.events[..index].iter().rev() {
+            match &event.fact {
+                Fact::Lost { envelope, .. } => is_lost |= is_original(envelope),
+                Fact::Sent(envelope) if is_original(envelope) => return is_lost,
+                _ if self.is_fresh_start(event, copy.from) => return false,
+                _ => {}
+            }
+        }
+        false
     }
 
     /// Returns whether a process is running at the start of the diagram.
@@ -163,6 +194,9 @@ impl<'a, P: Described> Source<'a, P> {
         let text = match (it.is_ignored, it.slot, own) {
             (true, None, _) => t!("{name} ignores the vote for {value}"),
             (true, Some(slot), _) => t!("{name} ignores the vote for {value} in slot {slot}"),
+            (_, Some(slot), _) if it.is_known => {
+                t!("{name} already knows that {value} is chosen in slot {slot}")
+            }
             (_, Some(slot), _) => t!("{name} adopts the highest vote in slot {slot}: {value}"),
             (_, _, Some(own)) if has_reason => {
                 t!("{name} adopts the highest vote: {value} instead of {own}")

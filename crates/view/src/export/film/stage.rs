@@ -319,7 +319,7 @@ impl<'a, P: Described> Stage<'a, P> {
             let mut table = tabulator.table(moment, grid.columns);
             // The marks of the ballot table are those of the messages, which have a legend already.
             if tabulator.is_optional() {
-                table.legend = &[];
+                table.legend.clear();
             }
             [backgrounds, cells] = grid.draw(&table, moment.setup);
         }

@@ -86,21 +86,25 @@ impl Grid {
         }
     }
 
-    /// Creates a grid whose columns have room for this table's texts, with as many of them as fit in `room` pixels.
-    pub fn fitting(setup: &Setup, table: &Table, room: f64) -> Self {
-        let cells = table.rows.iter().flat_map(|row| &row.cells);
+    /// Creates a grid whose columns have room for these tables' texts, with as many of them as fit in `room` pixels.
+    pub fn fitting(setup: &Setup, tables: &[&Table], room: f64) -> Self {
+        let rows = || tables.iter().flat_map(|table| &table.rows);
+        let cells = rows().flat_map(|row| &row.cells);
         let cells = cells.map(|it| width(&it.text, FONT_SIZE).max(ballot_width(&it.detail)));
-        let labels = table.columns.iter();
-        let labels = labels.map(|it| width(&it.summary, FONT_SIZE).max(ballot_width(&it.title)));
+        let columns = || tables.iter().flat_map(|table| &table.columns);
+        // A remark can wrap, and needs less padding than a cell.
+        let words = columns().flat_map(|column| column.remark.unwrap_or_default().split(' '));
+        let cells = cells.chain(words.map(|word| width(word, FONT_SIZE) - 4.0));
+        let labels = columns().map(|it| width(&it.summary, FONT_SIZE).max(ballot_width(&it.title)));
         let least = cells.chain(labels).fold(44.0, f64::max) + 16.0;
-        let names = table
-            .rows
-            .iter()
-            .map(|row| bold_width(&setup.spec(row.id).name, FONT_SIZE));
+        let names = rows().map(|row| bold_width(&setup.spec(row.id).name, FONT_SIZE));
         let names =
             (names.fold(ROLE_WIDTH, f64::max) + 8.0).min((room - MARGIN - least).max(room * 0.4));
         let room = room - names - MARGIN;
-        let count = table.columns.len().max(1);
+        let count = tables
+            .iter()
+            .map(|table| table.columns.len())
+            .fold(1, usize::max);
         // Give the bands about equally many columns.
         let columns = count.div_ceil(count.div_ceil(((room / least) as usize).max(1)));
         let column = (room / columns as f64).min(least.max(MAX_COLUMN_WIDTH));
@@ -319,9 +323,16 @@ pub fn final_table<P: Described>(
     let mut tabulator = P::tabulator(moment.setup).filter(|_| P::has_table(moment.cluster))?;
     (is_on || !tabulator.is_optional()).then_some(())?;
     events.iter().for_each(|event| tabulator.record(event));
-    let table = tabulator.table(
+    let mut table = tabulator.table(
         moment,
         ((width - NAME_WIDTHS.1 - MARGIN) / COLUMN_WIDTH) as usize,
+    );
+    table.legend = Vec::from_iter(
+        table
+            .legend
+            .iter()
+            .copied()
+            .filter(|&(mark, _)| table.has(mark)),
     );
     let w = width_for(moment.setup, (COLUMN_WIDTH, table.columns.len().max(3))) / 2.0;
     let h = height_for(table.rows.len()) / 2.0;

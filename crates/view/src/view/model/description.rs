@@ -14,7 +14,7 @@ use crate::view::cards::ExtraRows;
 use crate::view::floor::Floor;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
-use crate::view::gist::{Arrow, Gist};
+use crate::view::gist::{Arrow, Background, Gist};
 use crate::view::node::{Countdown, Node};
 use crate::view::profile::Symbol;
 use crate::view::style::{Style, Weight};
@@ -118,9 +118,6 @@ pub trait Tabulator<P: Protocol> {
 /// A protocol that describes its nodes, messages and steps for drawing. The methods with a default implementation are
 /// optional extras.
 pub trait Described: Protocol {
-    /// The English sentence that tells readers which messages have no [`Described::arrow`].
-    const BACKGROUND: &'static str = mark!("Heartbeats are not drawn.");
-
     /// Whether [`Described::view_of_votes`] can be the lanes. Otherwise their code is not linked.
     const HAS_LANES: bool = false;
 
@@ -129,12 +126,17 @@ pub trait Described: Protocol {
         Names::of_protocol(setup, cluster)
     }
 
-    /// Describes a process. If it is drawn as a card, the result must depend only on the process, the quorums and the
-    /// script, because cards are cached.
+    /// Describes a process. If it is drawn as a card, the result must depend only on the process, the quorums, the
+    /// script and [`Described::is_stuck`], because cards are cached.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node;
 
     /// Returns the state of a process as lines of text, for screen readers and for processes without a card.
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Vec<Phrase>;
+
+    /// Returns whether a process counts replies that can no longer form a quorum.
+    fn is_stuck(_: &Moment<Self>, _: ProcessId) -> bool {
+        false
+    }
 
     /// Returns the look of a message.
     fn style(setup: &Setup, message: &Self::Message, from: ProcessId, to: ProcessId) -> Style;
@@ -168,6 +170,11 @@ pub trait Described: Protocol {
             label: Self::label(names, &envelope.message, false).to_string(),
             ..Arrow::default()
         })
+    }
+
+    /// Returns the kind of a message that has no [`Described::arrow`].
+    fn background(_: &Self::Message) -> Background {
+        Background::Heartbeat
     }
 
     /// Returns what a process's step amounts to, if a diagram should show it.

@@ -35,6 +35,19 @@ pub struct Adoption {
     pub instead_of: Option<Value>,
     /// Whether a broken rule makes the proposer ignore the vote.
     pub is_ignored: bool,
+    /// Whether the proposer already knows that the value is chosen.
+    pub is_known: bool,
+}
+
+/// A kind of message that a sequence diagram only counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Background {
+    /// A heartbeat.
+    Heartbeat,
+    /// The grant of a lease.
+    Grant,
+    /// A vote that is sent to a server other than the leader.
+    Vote,
 }
 
 /// The text of a message in a sequence diagram.

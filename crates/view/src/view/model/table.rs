@@ -13,9 +13,17 @@ pub struct Table {
     /// The rows, from the top.
     pub rows: Vec<Row>,
     /// The marks that appear in the table's cells, with their meanings.
-    pub legend: &'static [(Mark, &'static str)],
+    pub legend: Vec<(Mark, &'static str)>,
     /// The explanation of the highlighted vote (see [`Cell::is_source`]).
     pub source: Option<String>,
+}
+
+impl Table {
+    /// Returns whether a cell has this mark.
+    pub fn has(&self, mark: Mark) -> bool {
+        let mut cells = self.rows.iter().flat_map(|row| &row.cells);
+        cells.any(|cell| cell.mark == mark)
+    }
 }
 
 /// The column of a ballot or a slot.
@@ -25,6 +33,8 @@ pub struct Column {
     pub key: usize,
     /// Its name.
     pub title: Phrase,
+    /// What a new leader made of the slot. Only the log view shows it.
+    pub remark: Option<&'static str>,
     /// The value that the ballot's proposer proposes, or a dash before phase 2.
     pub value: Option<String>,
     /// The proposer's own value, if it adopted another.

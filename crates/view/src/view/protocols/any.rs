@@ -5,7 +5,7 @@
 //! drawn from a vote to the proposer that adopts it, which the code calls "giving way".
 
 use crate::base::i18n::translate;
-use crate::base::{Ballot, Phrase, ProcessId, Value, mark, phrase, t, tp};
+use crate::base::{Ballot, Phrase, ProcessId, Roles, Value, phrase, t, tp};
 use crate::protocol::multi::Message;
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
 use crate::scenario::wording::without_full_stop;
@@ -15,7 +15,7 @@ use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement, Tabulator, power_switch};
 use crate::view::diagram::class;
 use crate::view::floor::Floor;
-use crate::view::gist::{Arrow, Gist};
+use crate::view::gist::{Arrow, Background, Gist};
 use crate::view::hues::Hues;
 use crate::view::letters::columns;
 use crate::view::log_status::chosen_slots;
@@ -33,8 +33,6 @@ use super::{multi, single};
 const SLOW_CLOCK: u8 = 25;
 
 impl Described for Any {
-    const BACKGROUND: &'static str =
-        mark!("Heartbeats, grants and votes sent to followers are not drawn.");
     const HAS_LANES: bool = true;
 
     fn names<'a>(setup: &'a Setup, cluster: &'a Cluster) -> Names<'a> {
@@ -47,6 +45,9 @@ impl Described for Any {
             let (roles, planned) = (cluster.roles(id), cluster.planned_value(id));
             let planned = planned.map(|text| &**text);
             let mut node = single::node(names, cluster.quorums(), roles, process, planned);
+            if roles == Roles::LEARNER && single::is_learner_stuck(moment, id) {
+                node.activity = single::stuck_activity(names, process);
+            }
             // Hide the progress bar when the process is seen from another's point of view, which cannot know how many
             // replies it has counted.
             node.meter.take_if(|_| moment.is_remote(id));
@@ -55,9 +56,9 @@ impl Described for Any {
     }
 
     fn lines(moment: &Moment<Self>, id: ProcessId, process: &Process) -> Vec<Phrase> {
-        let (names, quorums) = (&moment.names, moment.cluster.quorums());
+        let names = &moment.names;
         let mut lines = Vec::from_iter((!process.up).then(|| tp!("down")));
-        lines.extend(single::lines(names, quorums, process, moment.is_remote(id)));
+        lines.extend(single::lines(moment, id, process));
         lines.extend(
             process
                 .node
@@ -66,6 +67,10 @@ impl Described for Any {
                 .flat_map(|it| multi::lines(names, it)),
         );
         lines
+    }
+
+    fn is_stuck(moment: &Moment<Self>, id: ProcessId) -> bool {
+        single::is_proposer_stuck(moment, id) || single::is_learner_stuck(moment, id)
     }
 
     fn style(setup: &Setup, message: &AnyMessage, _: ProcessId, to: ProcessId) -> Style {
@@ -129,6 +134,14 @@ impl Described for Any {
             },
         };
         Some(Arrow { label, reports })
+    }
+
+    fn background(message: &AnyMessage) -> Background {
+        match message.kind() {
+            Kind::Accepted => Background::Vote,
+            Kind::Grant => Background::Grant,
+            _ => Background::Heartbeat,
+        }
     }
 
     fn gist(names: &Names, id: ProcessId, step: &AnyStep) -> Option<Gist> {

@@ -3,7 +3,7 @@
 //! The *stage* is the picture of the cluster, and a *card* is a box on it that lists a process's state. `figures` has
 //! the center and outline of each process. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
-use crate::base::{ProcessId, t};
+use crate::base::{ProcessId, Vote, t};
 use crate::simulation::Names;
 use crate::view::area::Area;
 use crate::view::frame::Frame;
@@ -307,6 +307,19 @@ pub fn crack(all: &[PartialQuorum], figures: &[(Point, Shape)]) -> Option<String
     Some(points.collect())
 }
 
+/// Returns whether the votes of a forming quorum can no longer be completed.
+fn is_stuck(names: &Names, quorum: &PartialQuorum) -> bool {
+    let cluster = names.cluster();
+    let is_own = |vote: Vote| {
+        vote.ballot == quorum.ballot && quorum.value.is_none_or(|value| value == vote.value)
+    };
+    let mut tallies = cluster
+        .votes_cast()
+        .iter()
+        .filter(|tally| is_own(tally.vote));
+    tallies.all(|tally| cluster.is_tally_stuck(None, tally.vote, &tally.voted_by))
+}
+
 /// Returns the label of a quorum that has not chosen a value, such as "1.P awaits 1 vote".
 fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
     // Without ballots, the value identifies the quorum.
@@ -323,6 +336,7 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
             have = quorum.have,
             need = quorum.need
         ),
+        (QuorumKind::Vote, _) if is_stuck(names, quorum) => t!("{ballot} cannot win"),
         (QuorumKind::Vote, count) => {
             t!("{ballot} awaits {count} vote" | "{ballot} awaits {count} votes")
         }

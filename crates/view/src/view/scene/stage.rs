@@ -123,9 +123,9 @@ pub struct Focus<'a> {
 
 /// The input from which a process was drawn, which is the key of its cached drawing.
 enum Source<P: Described> {
-    /// Its state, and the value that the script will have it propose. In a large cluster, comparing these is faster
-    /// than describing each process.
-    State(Process<P>, Option<Arc<str>>),
+    /// Its state, the value that the script will have it propose, and whether it is stuck. In a large cluster,
+    /// comparing these is faster than describing each process.
+    State(Process<P>, Option<Arc<str>>, bool),
     /// Its description. Multi-Paxos servers need this key, because their description also depends on the other servers.
     Description(Node),
 }
@@ -270,11 +270,14 @@ impl<P: Described> Stage<P> {
             .has_ring()
             .then(|| P::describe_node(moment, id, process));
         let planned = frame.cards().and_then(|_| moment.cluster.planned_value(id));
+        let is_stuck = described.is_none() && P::is_stuck(moment, id);
         let cached = &mut self.processes[usize::from(id.0)];
         cached.take_if(|((source, known), _)| {
             *known != options
                 || match source {
-                    Source::State(state, value) => state != process || value.as_ref() != planned,
+                    Source::State(state, value, was_stuck) => {
+                        state != process || value.as_ref() != planned || *was_stuck != is_stuck
+                    }
                     Source::Description(node) => Some(&*node) != described.as_ref(),
                 }
         });
@@ -282,7 +285,7 @@ impl<P: Described> Stage<P> {
             let (source, node, lines) = match described {
                 Some(node) => (Source::Description(node.clone()), node, Vec::new()),
                 None => (
-                    Source::State(process.clone(), planned.cloned()),
+                    Source::State(process.clone(), planned.cloned(), is_stuck),
                     P::describe_node(moment, id, process),
                     P::lines(moment, id, process),
                 ),

@@ -13,6 +13,11 @@ pub(crate) fn progress((have, need): (u16, u16), reply: &str) -> String {
     }
 }
 
+/// Returns the texts for a count that can no longer become a quorum, longest first.
+pub(crate) fn out_of_reach() -> [&'static str; 2] {
+    [t!("cannot get a quorum"), t!("no\u{a0}quorum")]
+}
+
 #[cfg(test)]
 mod tests {
     #[test]

@@ -41,6 +41,8 @@ struct Letter {
 struct Fate {
     line: usize,
     loss: Option<LossReason>,
+    /// Whether the original was lost, so that a copy is a retransmission.
+    is_original_lost: bool,
     /// The index of the command that released it.
     release: usize,
 }
@@ -363,9 +365,20 @@ impl Rehearsal {
                 Some(Fact::Lost { why, .. }) => Some(*why),
                 _ => None,
             };
+            let is_original_lost = letter
+                .fate
+                .map_or(loss.is_some(), |fate| fate.is_original_lost);
+            // The caption must not call a retransmission a duplicate.
+            if is_original_lost
+                && let Some(Fact::Delivered(envelope)) =
+                    self.events.get_mut(start).map(|event| &mut event.fact)
+            {
+                envelope.copy = false;
+            }
             letter.fate = Some(Fate {
                 line: self.line,
                 loss,
+                is_original_lost,
                 release,
             });
             replies.extend(self.record(start)?);

@@ -1,16 +1,17 @@
 //! Turns a run's events into the columns of the lanes.
 
 mod promises;
+mod requests;
 mod trimmed;
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, t};
-use crate::simulation::{Envelope, Fact, LossReason};
+use crate::simulation::{Envelope, Fact};
 use crate::view::description::Described;
 use crate::view::gist::{Adoption, Gist};
 use crate::view::table::Tone;
 
 use super::super::block::{Look, RED, SOFT, color_of};
-use super::super::source::{Source, has_cause};
+use super::super::source::Source;
 use super::{Cell, Column, Lanes, Thread};
 
 /// The request that the cells of a column answer: its sender, its ballot, and its value in phase 2.
@@ -31,8 +32,8 @@ struct Attempt {
     uncounted: Vec<Promise>,
     /// Whether the proposer has sent its proposal, so that it waits for no promise.
     has_proposed: bool,
-    /// The vote that decides its proposal, and the number of events up to that, until it has a column.
-    adoption: Option<(Adoption, usize)>,
+    /// The vote that decides its proposal, until it has a column.
+    adoption: Option<Adoption>,
 }
 
 /// A promise that its proposer has not counted.
@@ -48,6 +49,8 @@ struct Promise {
 enum Fate {
     InFlight,
     Lost,
+    /// It arrives after the quorum.
+    Surplus,
     Ignored,
     /// A broken rule counts it for a later ballot.
     Stale,
@@ -112,16 +115,10 @@ impl Lanes {
             builder.record(index);
         }
         builder.add_notes(source.events.len());
-        // An adoption whose requests never arrive still gets its column.
         for attempt in 0..builder.attempts.len() {
-            if let Some((_, events)) = builder.attempts[attempt].adoption
-                && events > source.start
-            {
-                let column = builder.open(events, None, None);
-                builder.add_adoption(attempt, column);
-            }
             builder.add_remarks(attempt);
         }
+        builder.mark_unanswered();
         builder.lanes
     }
 }
@@ -174,7 +171,10 @@ impl<'a, P: Described> Builder<'a, P> {
     fn record(&mut self, index: usize) {
         let (source, events) = (self.source, index + 1);
         match &source.events[index].fact {
-            Fact::Sent(envelope) => _ = self.send(envelope),
+            Fact::Sent(envelope) => {
+                self.send(envelope);
+                self.add_if_delayed(index, envelope);
+            }
             Fact::Delivered(envelope) => _ = self.deliver(index, envelope),
             Fact::Lost { envelope, .. } if P::style_of(source.setup, envelope).is_answer => {
                 self.set_fate(envelope, Fate::Lost);
@@ -246,7 +246,7 @@ impl<'a, P: Described> Builder<'a, P> {
             }
             Gist::Adopts(adoption) => {
                 let attempt = self.attempt(id, adoption.ballot)?;
-                self.attempts[attempt].adoption = Some((adoption, index + 1));
+                self.attempts[attempt].adoption = Some(adoption);
                 return None;
             }
             Gist::Promises(ballot) => (ballot, source.promise(ballot), Look::Hollow),
@@ -287,62 +287,10 @@ impl<'a, P: Described> Builder<'a, P> {
         Some(())
     }
 
-    /// Marks a request that never reaches its acceptor: after the crash or cut that loses it, or else in the column of
-    /// its broadcast.
-    fn lose_request(
-        &mut self,
-        events: usize,
-        envelope: &Envelope<P::Message>,
-        why: LossReason,
-    ) -> Option<()> {
-        let (ballot, value) = P::subject(&envelope.message);
-        let request = (envelope.from, ballot.unwrap_or(Ballot::NONE), value);
-        let lane = self.lane(envelope.to).filter(|_| !envelope.copy)?;
-        let column = self.requests.iter().rposition(|it| *it == Some(request));
-        let column = column.filter(|_| !has_cause(why));
-        let column = column.unwrap_or_else(|| self.column_for(events, lane, request));
-        let cell = Cell::new(lane, events, format!("× {}", t!("lost")), Look::Plate, RED);
-        self.lanes.columns[column]
-            .cell(lane)
-            .is_none()
-            .then(|| self.add_cell(column, cell))
-    }
-
-    /// Returns the column for a lane's answer to a request.
-    fn column_for(&mut self, events: usize, lane: usize, request: Request) -> usize {
-        let mut free = self.closed.max(self.seen[lane])..self.requests.len();
-        if let Some(column) = free.find(|&column| self.requests[column] == Some(request)) {
-            return column;
-        }
-        let (source, (proposer, ballot, value)) = (self.source, request);
-        let attempt = self.attempt(proposer, ballot);
-        let opening = attempt.and_then(|it| self.attempts[it].opening.take());
-        let is_continued =
-            self.requests.contains(&Some(request)) || self.answered.contains(&request);
-        let name = source.name(proposer);
-        let heading = opening.unwrap_or_else(|| match (value, is_continued) {
-            (Some(value), false) => t!(
-                "{name} sends {value}",
-                value = source.names.value_text(value)
-            ),
-            (Some(_), true) => t!("{name}’s Accept, later"),
-            (None, _) => t!("{name}’s Prepare, later"),
-        });
-        let column = self.open(
-            events,
-            Some((heading, source.color(proposer))),
-            Some(request),
-        );
-        if let Some(attempt) = attempt.filter(|_| value.is_some()) {
-            self.add_adoption(attempt, column);
-        }
-        column
-    }
-
     /// Heads a column with an attempt's adoption, if it has one, and leads the thread there.
     fn add_adoption(&mut self, attempt: usize, to: usize) -> Option<()> {
         let attempt = &mut self.attempts[attempt];
-        let (adoption, _) = attempt.adoption.take()?;
+        let adoption = attempt.adoption.take()?;
         let (text, tone) = self.source.adoption(attempt.proposer, &adoption, false);
         self.lanes.columns[to].heading = Some((text, color_of(tone)));
         let &(lane, _) = attempt.reports.iter().find(|it| it.1 == adoption.vote)?;

@@ -17,6 +17,8 @@ const INDENT: f64 = 9.0;
 const DASHES: f64 = 40.0;
 /// The radius of the ring for a message to oneself, in pixels.
 const RING: f64 = 6.0;
+/// The distance from a lifeline to the tail of a late message, in pixels.
+const TAIL: i32 = 7;
 
 struct Painter<'a> {
     sheet: &'a mut Sheet,
@@ -77,7 +79,7 @@ impl Sequence {
     /// plates too.
     fn tint(&self, sheet: &mut Sheet, bottoms: &[f64]) {
         let own = |row: &Row| match &row.body {
-            Body::Message(message) => Some(message.color).filter(|_| message.has_ballot),
+            Body::Message(message) => message.stage.map(|_| message.color),
             _ => None,
         };
         let mut colors = Vec::new();
@@ -122,7 +124,7 @@ impl Sequence {
             ),
             (
                 self.has_leg(&is_own),
-                own(Fate::Arrived, ORIGIN),
+                own(Fate::Arrived, ORIGIN).with(sender(ORIGIN)),
                 t!("to itself"),
             ),
             (has(Fate::Lost), cross(ORIGIN), t!("lost")),
@@ -294,7 +296,10 @@ impl Painter<'_> {
         };
         self.label(message, legs, hub, heading);
         let y = self.sheet.y + 6.0;
-        let has_ring = |at: usize| legs.iter().any(|it| (it.from, it.to) == (at, at));
+        let has_ring = |at: usize| {
+            legs.iter()
+                .any(|it| (it.from, it.to, it.fate) == (at, at, Fate::Arrived))
+        };
         let is_partial = legs.iter().any(|leg| leg.fate != Fate::Waiting);
         for leg in legs {
             let end = Point {
@@ -302,11 +307,15 @@ impl Painter<'_> {
                 y,
             };
             let drawn = match leg.fate {
+                _ if leg.from == leg.to => own(leg.fate, end)
+                    .with_all((!leg.is_orphan && leg.fate != Fate::Lost).then(|| sender(end))),
                 Fate::Waiting if is_partial => waiting(end),
-                _ if leg.from == leg.to => own(leg.fate, end),
                 _ => self.leg(message, leg, y, if has_ring(leg.to) { RING } else { 0.0 }),
             };
-            self.tail(message, leg, y);
+            // A receiver that is only marked as waiting has no line for a tail to join.
+            if leg.fate != Fate::Waiting || !is_partial {
+                self.tail(message, leg, y);
+            }
             self.sheet
                 .add(leg.events, Element::new("g", &[message.ink()]).with(drawn));
         }
@@ -367,6 +376,12 @@ impl Painter<'_> {
     fn leg(&self, message: &Message, leg: &Leg, y: f64, gap: f64) -> Element {
         let (from, to) = (self.x(leg.from), self.x(leg.to));
         let direction = (to - from).signum();
+        // The line of a crashed sender continues its tail, and does not touch its lifeline.
+        let start = if leg.is_orphan {
+            from + 2.0 * f64::from(TAIL) * direction
+        } else {
+            from
+        };
         let end = Point {
             x: to - gap * direction,
             y,
@@ -380,10 +395,11 @@ impl Painter<'_> {
             Fate::Waiting => ("dotted faint", waiting(end)),
         };
         // Overlapping legs must have their dashes in the same places.
-        let (left, right) = (from.min(end.x), from.max(end.x));
+        let (left, right) = (start.min(end.x), start.max(end.x));
         let line = stroke(&["wire", pattern], (left, y), (right, y))
             .length("stroke-dashoffset", left % DASHES);
-        Element::default().with_all([line, sender(Point { x: from, y }), tip])
+        let dot = (!leg.is_orphan).then(|| sender(Point { x: from, y }));
+        Element::default().with(line).with_all(dot).with(tip)
     }
 
     /// Leads a late leg at the height `y` back to its sending.
@@ -393,9 +409,11 @@ impl Painter<'_> {
             x: self.x(leg.from),
             y: self.bottoms[rows] + 6.0,
         };
-        let side = if leg.to < leg.from { 7 } else { -7 };
+        let toward = if leg.to < leg.from { -TAIL } else { TAIL };
+        let is_detached = leg.is_orphan && leg.from != leg.to;
+        let side = if is_detached { toward } else { -toward };
         let length = (y - sent.y - 14.0).max(0.0) as i32;
-        let path = format!("M{sent}q{side} 0 {side} 7v{length}q0 7 {} 7", -side);
+        let path = format!("M{sent}q{side} 0 {side} 7v{length}q0 7 {toward} 7");
         let colored = |element| Element::new("g", &[message.color]).with(element);
         self.behind.add(
             leg.events,
@@ -432,13 +450,11 @@ fn waiting(at: Point) -> Element {
 
 /// Marks the copy of a broadcast that a process sends to itself.
 fn own(fate: Fate, at: Point) -> Element {
-    match fate {
-        Fate::Arrived => {
-            Element::default().with_all([Element::circle(&["wire"], at, RING), sender(at)])
-        }
+    Element::default().with(match fate {
+        Fate::Arrived => Element::circle(&["wire"], at, RING),
         Fate::Lost => cross(at),
-        Fate::Waiting => waiting(at),
-    }
+        Fate::Waiting => Element::circle(&["wire", "dotted", SOFT], at, RING),
+    })
 }
 
 /// Marks the sending of a message that arrives late.

@@ -1,15 +1,20 @@
 //! The sequence diagram: a vertical *lifeline* for each process, and a row for each broadcast, for each set of equal
 //! replies, and for each remark. A *leg* is one message of a row.
 
+mod delays;
 mod drawing;
 mod heads;
 mod rows;
 mod text;
 mod twins;
 
-use crate::base::{ProcessId, t};
+use std::collections::BTreeMap;
+
+use crate::base::{Ballot, ProcessId, t};
 use crate::export::language::comma_list;
+use crate::export::transcript::Disregard;
 use crate::view::description::Described;
+use crate::view::gist::Background;
 use crate::view::table::Tone;
 
 use super::block::INK;
@@ -22,12 +27,20 @@ pub struct Sequence {
     rows: Vec<Row>,
     /// For each note, the number of rows and the number of events before it.
     marks: Vec<(usize, usize)>,
-    /// The sentence on background traffic, if any is left out.
-    background: Option<&'static str>,
-    /// Whether the start of the run is trimmed off.
-    is_trimmed: bool,
-    /// The number of messages that never arrive and are left out.
-    waiting: usize,
+    /// The number of messages of each kind that are left out.
+    omitted: BTreeMap<Omission, usize>,
+    /// The number of events that are trimmed off the start.
+    start: usize,
+}
+
+/// Why a message is only counted.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Omission {
+    Background(Background),
+    /// It has not arrived, and its receiver is down.
+    ToCrashed,
+    /// It has not arrived, and neither have too many others.
+    Waiting,
 }
 
 struct Lifeline {
@@ -76,12 +89,19 @@ struct Message {
     reports: Vec<(String, &'static str)>,
     is_reply: bool,
     is_rejection: bool,
-    /// Whether its color is that of a ballot.
-    has_ballot: bool,
-    is_duplicate: bool,
-    /// Whether the receiver ignores the reported votes.
-    is_ignored: bool,
+    /// Its ballot, and whether it is past phase 1.
+    stage: Option<(Ballot, bool)>,
+    repetition: Option<Repetition>,
+    /// Why the receiver has no use for it, if readers could expect otherwise.
+    disregard: Option<Disregard>,
     legs: Vec<Leg>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Repetition {
+    Duplicate,
+    /// The sender repeats a lost message.
+    Resent,
 }
 
 #[derive(Clone, Copy)]
@@ -91,8 +111,14 @@ struct Leg {
     fate: Fate,
     /// The number of events after which it appears.
     events: usize,
-    /// If a later message or its sender's crash has overtaken it, the number of rows above its sending.
+    /// The index of the event that sends it.
+    sent: usize,
+    /// Whether its receiver already has a message that was sent later.
+    is_overtaken: bool,
+    /// If its row would misplace its sending, the number of rows above that.
     late_since: Option<usize>,
+    /// Whether its sender has crashed between its sending and its row.
+    is_orphan: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -155,20 +181,32 @@ impl Sequence {
 
     /// Returns the sentences on what the diagram leaves out.
     fn omissions(&self) -> Vec<String> {
-        let count = self.waiting;
-        let waiting = (count > 0).then(|| {
-            t!("{count} more message has not arrived." | "{count} more messages have not arrived.")
-        });
-        let trimmed = self
-            .is_trimmed
-            .then_some(t!("Earlier events are not drawn."));
-        Vec::from_iter(
-            trimmed
-                .into_iter()
-                .chain(self.background)
-                .map(String::from)
-                .chain(waiting),
-        )
+        let sentence = |(omission, &count): (&Omission, &usize)| match omission {
+            Omission::Background(Background::Heartbeat) => {
+                t!("{count} heartbeat is not drawn." | "{count} heartbeats are not drawn.")
+            }
+            Omission::Background(Background::Grant) => {
+                t!("{count} grant is not drawn." | "{count} grants are not drawn.")
+            }
+            Omission::Background(Background::Vote) => {
+                t!("{count} vote sent to a follower is not drawn."
+                    | "{count} votes sent to followers are not drawn.")
+            }
+            Omission::ToCrashed => {
+                t!("{count} message to a crashed process is not drawn."
+                    | "{count} messages to crashed processes are not drawn.")
+            }
+            Omission::Waiting => {
+                t!("{count} more message has not arrived."
+                    | "{count} more messages have not arrived.")
+            }
+        };
+        let trimmed = (self.start > 0).then(|| t!("Earlier events are not drawn.").into());
+        Vec::from_iter(trimmed.into_iter().chain(self.omitted.iter().map(sentence)))
+    }
+
+    fn omit(&mut self, omission: Omission) {
+        *self.omitted.entry(omission).or_default() += 1;
     }
 }
 
@@ -188,7 +226,7 @@ impl Message {
             let alike = self
                 .legs
                 .iter()
-                .filter(|it| (it.to, it.fate) == (leg.to, leg.fate));
+                .filter(|it| (it.to, it.fate, it.is_orphan) == (leg.to, leg.fate, leg.is_orphan));
             Vec::from_iter(alike.map(|it| it.from))
         };
         let mut lines: Vec<(Vec<usize>, Vec<Leg>)> = Vec::new();
@@ -208,14 +246,26 @@ impl Message {
     /// Returns what is unusual about the messages of a line.
     fn remarks(&self, line: &[Leg]) -> Option<String> {
         let all = |fate| line.iter().all(|leg| leg.fate == fate);
+        let is_orphan = line.iter().any(|leg| leg.is_orphan);
+        let is_late = !is_orphan && line.iter().any(|leg| leg.late_since.is_some());
+        let has_arrival = line.iter().any(|leg| leg.fate == Fate::Arrived);
         let words = [
-            (self.is_duplicate, t!("noun" @ "duplicate")),
             (
-                line.iter()
-                    .any(|leg| leg.late_since.is_some() && leg.fate == Fate::Arrived),
-                t!("late"),
+                self.repetition == Some(Repetition::Duplicate),
+                t!("noun" @ "duplicate"),
             ),
-            (self.is_ignored, t!("not counted")),
+            (
+                self.repetition == Some(Repetition::Resent),
+                t!("sent again"),
+            ),
+            (is_orphan, t!("sent before the crash")),
+            (is_late && has_arrival, t!("late")),
+            (is_late && !has_arrival, t!("sent earlier")),
+            (
+                self.disregard == Some(Disregard::Surplus),
+                t!("not counted"),
+            ),
+            (self.disregard == Some(Disregard::Ignored), t!("ignored")),
             (all(Fate::Lost), t!("lost")),
             (all(Fate::Waiting), t!("not yet arrived")),
         ];

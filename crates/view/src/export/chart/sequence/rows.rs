@@ -4,9 +4,13 @@
 //! its sending, and its receiver has received nothing else since. The receiver may have acted on the earlier ones, as a
 //! proposer does on a quorum; it would have done the same on all of them. In a run with a violation, acting too early
 //! can be the cause, so there a message never moves above anything that its receiver has done.
+//!
+//! A message that never arrives is drawn where it is sent.
 
-use crate::base::i18n::translate;
-use crate::base::{ProcessId, t};
+mod waiting;
+
+use crate::base::{ProcessId, ProcessSet, t};
+use crate::export::transcript::Disregard;
 use crate::protocol::{HasKind as _, Unfinished};
 use crate::simulation::{Envelope, Fact, MessageId};
 use crate::view::description::Described;
@@ -16,10 +20,7 @@ use crate::view::style::Outline;
 use crate::view::table::Tone;
 
 use super::super::source::{Source, has_cause};
-use super::{Body, Fate, Leg, Lifeline, Message, Own, Remark, Row, Sequence};
-
-/// The most rows for messages that never arrive. The key counts any more.
-const MAX_WAITING_ROWS: usize = 3;
+use super::{Body, Fate, Leg, Lifeline, Message, Omission, Own, Remark, Repetition, Row, Sequence};
 
 /// When a message was sent.
 #[derive(Clone, Copy, Default)]
@@ -27,6 +28,7 @@ struct Departure {
     event: usize,
     /// The number of rows up to the sender's last one.
     rows: usize,
+    is_resent: bool,
 }
 
 /// How far a process has come in the diagram.
@@ -38,8 +40,6 @@ struct Progress<'a, M> {
     open: usize,
     /// The most recently sent request and reply that it has received, each with the event of its sending.
     newest: [Option<(usize, &'a M)>; 2],
-    /// The event of its latest crash.
-    crash: Option<usize>,
 }
 
 struct Builder<'a, P: Described> {
@@ -62,7 +62,6 @@ impl Sequence {
             rows: 0,
             open: 0,
             newest: [None; 2],
-            crash: None,
         };
         let mut builder = Builder {
             source,
@@ -82,8 +81,9 @@ impl Sequence {
         }
         builder.end_part(source.events.len());
         builder.add_waiting();
+        builder.sequence.trace_delays(source);
         let mut sequence = builder.sequence;
-        sequence.is_trimmed = source.start > 0;
+        sequence.start = source.start;
         let is_acceptor = |it: &Lifeline| source.setup.spec(it.id).roles.acceptor;
         let lifelines = || sequence.lifelines.iter();
         if let Some((first, last)) = lifelines()
@@ -138,11 +138,29 @@ impl<'a, P: Described> Builder<'a, P> {
                 if has_violation {
                     sender.open = rows;
                 }
-                let departure = Departure { event: index, rows };
+                let departure = Departure {
+                    event: index,
+                    rows,
+                    is_resent: false,
+                };
                 self.depart(envelope.id, departure);
             }
             Fact::Duplicated { envelope, of, .. } => self.depart(envelope.id, self.departure(*of)),
-            _ if index < source.start => self.skip(index, fact),
+            Fact::Released { envelope } if source.is_resent(index, envelope) => {
+                let departure = Departure {
+                    event: index,
+                    rows: self.sequence.rows.len(),
+                    is_resent: true,
+                };
+                self.depart(envelope.id, departure);
+            }
+            Fact::Delivered(envelope)
+                if index < source.start && P::is_drawn(source.cluster, envelope) =>
+            {
+                // It is trimmed off, but can make a later message late.
+                self.is_overtaken(envelope);
+            }
+            _ if index < source.start => {}
             Fact::Delivered(envelope) => self.message(index, envelope, Fate::Arrived, true),
             Fact::Lost { envelope, why } => {
                 self.message(index, envelope, Fate::Lost, has_cause(*why))
@@ -153,30 +171,10 @@ impl<'a, P: Described> Builder<'a, P> {
                 vote,
                 voted_by,
                 before,
-            } => {
-                let (text, tone) = source.choice(*slot, *vote, *before);
-                // The quorum has diamonds, so another in the label would look like a voter.
-                let choice = text.trim_start_matches("◆ ");
-                let text = match voted_by.len() {
-                    _ if slot.is_some() => choice.into(),
-                    count @ ..=3 => {
-                        let voters = source.names.list(voted_by);
-                        t!("{choice}: {voters} voted" | "{choice}: {voters} voted")
-                    }
-                    count => t!("{choice}: a quorum of {count} voted"),
-                };
-                let voters = Vec::from_iter(voted_by.iter().map(|id| self.sequence.place(id)));
-                self.push(
-                    index,
-                    text,
-                    tone,
-                    Remark::Choice(voters, slot.is_some() && tone == Tone::Chosen),
-                );
-            }
+            } => self.choice(index, *slot, voted_by, source.choice(*slot, *vote, *before)),
             Fact::Crashed {
                 process, stored, ..
             } => {
-                self.process(*process).crash = Some(index);
                 let text = source.crash(*process, stored);
                 self.remark(index, *process, text, Tone::Plain, Own::Crash);
             }
@@ -201,15 +199,26 @@ impl<'a, P: Described> Builder<'a, P> {
         }
     }
 
-    /// Takes note of a trimmed event that can make a later message late.
-    fn skip(&mut self, index: usize, fact: &'a Fact<P>) {
-        match fact {
-            Fact::Delivered(envelope) if P::is_drawn(self.source.cluster, envelope) => {
-                _ = self.arrives_late(envelope)
+    fn choice(
+        &mut self,
+        index: usize,
+        slot: Option<u32>,
+        voted_by: &ProcessSet,
+        (text, tone): (String, Tone),
+    ) {
+        // The quorum has diamonds, so another in the label would look like a voter.
+        let choice = text.trim_start_matches("◆ ");
+        let text = match voted_by.len() {
+            _ if slot.is_some() => choice.into(),
+            count @ ..=3 => {
+                let voters = self.source.names.list(voted_by);
+                t!("{choice}: {voters} voted" | "{choice}: {voters} voted")
             }
-            Fact::Crashed { process, .. } => self.process(*process).crash = Some(index),
-            _ => {}
-        }
+            count => t!("{choice}: a quorum of {count} voted"),
+        };
+        let voters = Vec::from_iter(voted_by.iter().map(|id| self.sequence.place(id)));
+        let is_routine = slot.is_some() && tone == Tone::Chosen;
+        self.push(index, text, tone, Remark::Choice(voters, is_routine));
     }
 
     fn step(&mut self, index: usize, id: ProcessId, step: &P::Step) {
@@ -255,25 +264,34 @@ impl<'a, P: Described> Builder<'a, P> {
         });
     }
 
-    /// Describes the message of the event with this index, unless it is background traffic.
+    /// Describes the message of the event with this index, or counts it if it is background traffic.
     fn describe(&mut self, index: usize, envelope: &Envelope<P::Message>) -> Option<Message> {
         let source = self.source;
         let Some(arrow) = P::arrow(&source.names, source.cluster, envelope) else {
-            self.sequence.background = Some(translate(P::BACKGROUND));
+            self.sequence
+                .omit(Omission::Background(P::background(&envelope.message)));
             return None;
         };
         let report =
             |&(slot, vote): &(_, _)| (source.report(slot, vote), source.color_of_vote(vote));
         let style = P::style_of(source.setup, envelope);
+        let (ballot, _) = P::subject(&envelope.message);
+        let repetition = if self.departure(envelope.id).is_resent {
+            Repetition::Resent
+        } else {
+            Repetition::Duplicate
+        };
         Some(Message {
             label: arrow.label,
             color: CLASSES[style.hue],
             is_reply: style.is_answer,
             is_rejection: style.outline == Outline::Pointed,
-            has_ballot: P::subject(&envelope.message).0.is_some(),
-            is_duplicate: envelope.copy,
-            // An ignored report would otherwise seem to contradict the proposal.
-            is_ignored: source.is_ignored(index) && !arrow.reports.is_empty(),
+            stage: ballot.map(|ballot| (ballot, !envelope.message.kind().is_first_phase())),
+            repetition: envelope.copy.then_some(repetition),
+            // A surplus reply needs a remark only if its report would seem to contradict the proposal.
+            disregard: source
+                .disregard(index)
+                .filter(|&why| why == Disregard::Ignored || !arrow.reports.is_empty()),
             reports: arrow.reports.iter().map(report).collect(),
             legs: Vec::new(),
         })
@@ -285,7 +303,10 @@ impl<'a, P: Described> Builder<'a, P> {
             to: self.sequence.place(envelope.to),
             fate,
             events,
+            sent: self.departure(envelope.id).event,
+            is_overtaken: false,
             late_since: None,
+            is_orphan: false,
         }
     }
 
@@ -303,9 +324,7 @@ impl<'a, P: Described> Builder<'a, P> {
         let to = envelope.to;
         let sent = self.departure(envelope.id);
         let mut leg = self.leg(envelope, fate, index + 1);
-        if fate == Fate::Arrived && self.arrives_late(envelope) {
-            leg.late_since = Some(sent.rows);
-        }
+        leg.is_overtaken = fate == Fate::Arrived && self.is_overtaken(envelope);
         let first = sent.rows.max(if is_ordered {
             self.process(to).open.max(self.closed)
         } else {
@@ -323,8 +342,8 @@ impl<'a, P: Described> Builder<'a, P> {
         }
     }
 
-    /// Takes note of an arrival, and returns whether a later message or its sender's crash has overtaken it.
-    fn arrives_late(&mut self, envelope: &'a Envelope<P::Message>) -> bool {
+    /// Takes note of an arrival, and returns whether a later message has overtaken it.
+    fn is_overtaken(&mut self, envelope: &'a Envelope<P::Message>) -> bool {
         let (content, sent) = (&envelope.message, self.departure(envelope.id).event);
         let is_reply = P::style_of(self.source.setup, envelope).is_answer;
         // Replies to one request race each other all the time, and none of them is late.
@@ -333,9 +352,7 @@ impl<'a, P: Described> Builder<'a, P> {
         let newest = &mut self.process(envelope.to).newest[usize::from(is_reply)];
         let later = newest.filter(|(event, _)| *event > sent);
         *newest = later.or(Some((sent, content)));
-        // Without the second case, a process would seem to send while it is down.
         later.is_some_and(|(_, other)| differs(other))
-            || self.process(envelope.from).crash > Some(sent)
     }
 
     /// Returns the first row from `first` on that has an equal message, and can take this leg.
@@ -350,7 +367,8 @@ impl<'a, P: Described> Builder<'a, P> {
         (first..rows.len()).find(|&row| match (&rows[row].body, self.contents[row]) {
             (Body::Message(other), Some(its)) => {
                 its.message == envelope.message
-                    && (its.copy, other.is_ignored) == (envelope.copy, message.is_ignored)
+                    && (other.repetition, other.disregard)
+                        == (message.repetition, message.disregard)
                     && other
                         .legs
                         .iter()
@@ -381,35 +399,5 @@ impl<'a, P: Described> Builder<'a, P> {
             message.legs.push(leg);
         }
         row
-    }
-
-    /// Adds the messages that a running process has not received by the end, each to the row of its broadcast if there
-    /// is one. In a script, a request that no line names is not part of the story.
-    fn add_waiting(&mut self) {
-        let (source, cluster) = (self.source, self.source.cluster);
-        let (end, rows) = (source.events.len(), self.sequence.rows.len());
-        let is_up = |id| cluster.process(id).is_some_and(|it| it.up);
-        for envelope in cluster
-            .under_way()
-            .filter(|it| is_up(it.to) && P::is_drawn(cluster, it))
-        {
-            let sent = self.departure(envelope.id);
-            let message = (sent.event >= source.start).then(|| self.describe(end, envelope));
-            let Some(message) = message.flatten() else {
-                continue;
-            };
-            let mut leg = self.leg(envelope, Fate::Waiting, end);
-            let row = self.row_for(sent.rows, envelope, &message, &leg);
-            match row.filter(|&row| row < rows) {
-                Some(row) => leg.events = self.sequence.rows[row].events,
-                None if cluster.is_scripted() && !message.is_reply => continue,
-                None => leg.late_since = Some(sent.rows).filter(|&it| it < rows),
-            }
-            self.add(row, envelope, message, leg);
-        }
-        if self.sequence.rows.len() > rows + MAX_WAITING_ROWS {
-            let left_out = self.sequence.rows.drain(rows..);
-            self.sequence.waiting = left_out.map(|row| row.legs().len()).sum();
-        }
     }
 }

@@ -28,6 +28,7 @@ impl Sequence {
         }
         let mut lines = vec![names + &self.numbers(0)];
         for (index, row) in self.rows.iter().enumerate() {
+            lines.extend(self.departures(index, &blank, &columns));
             let mut add = |cells: &[char], label: &str| {
                 lines.push(format!("{}  {label}", String::from_iter(cells)));
             };
@@ -56,6 +57,33 @@ impl Sequence {
         let has_own = self.has_leg(&|leg| leg.from == leg.to && leg.fate == Fate::Arrived);
         lines.extend(has_own.then(|| format!("@ {}", t!("to itself"))));
         lines.extend(key.map(|it| it.1).chain(self.omissions()));
+        lines
+    }
+
+    /// Returns a line for each message that is sent below this many rows, and whose arrow is below its sender's crash.
+    fn departures(&self, rows: usize, blank: &[char], columns: &[usize]) -> Vec<String> {
+        let mut lines = Vec::new();
+        for row in &self.rows {
+            let Body::Message(message) = &row.body else {
+                continue;
+            };
+            for leg in &message.legs {
+                if !leg.is_orphan || leg.late_since != Some(rows) || leg.sent < self.start {
+                    continue;
+                }
+                let mut cells = blank.to_vec();
+                cells[columns[leg.from]] = '+';
+                let text = t!(
+                    "{name} sends {value}",
+                    name = self.lifelines[leg.from].name,
+                    value = message.label
+                );
+                let line = format!("{}  {text}", String::from_iter(cells));
+                if !lines.contains(&line) {
+                    lines.push(line);
+                }
+            }
+        }
         lines
     }
 
@@ -106,7 +134,8 @@ impl Message {
     }
 }
 
-/// Draws a line of messages. A sender is `o`, or `@` if it is a receiver too.
+/// Draws a line of messages. A sender is `o`, or `@` if it is a receiver too. If it has crashed, the line starts beside
+/// its lifeline, with `~`.
 fn arrows(blank: &[char], columns: &[usize], message: &Message, legs: &[Leg]) -> Vec<char> {
     let mut cells = blank.to_vec();
     for leg in legs {
@@ -124,9 +153,28 @@ fn arrows(blank: &[char], columns: &[usize], message: &Message, legs: &[Leg]) ->
             };
         }
     }
-    legs.iter().for_each(|leg| cells[columns[leg.from]] = 'o');
     for leg in legs {
-        cells[columns[leg.to]] = match leg.fate {
+        let from = columns[leg.from];
+        cells[from] = if leg.is_orphan { blank[from] } else { 'o' };
+        if leg.is_orphan && leg.from != leg.to {
+            cells[if leg.from < leg.to {
+                from + 1
+            } else {
+                from - 1
+            }] = '~';
+        }
+    }
+    for leg in legs {
+        let mut end = columns[leg.to];
+        // The fate of a message to oneself must not hide its sender.
+        if cells[end] == 'o' && leg.fate != Fate::Arrived && cells.len() > 1 {
+            end = if end + 1 < cells.len() {
+                end + 1
+            } else {
+                end - 1
+            };
+        }
+        cells[end] = match leg.fate {
             Fate::Lost => 'x',
             Fate::Waiting => '?',
             Fate::Arrived if legs.iter().any(|it| it.from == leg.to) => '@',

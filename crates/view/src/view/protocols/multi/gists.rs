@@ -1,6 +1,6 @@
 //! What a sequence diagram shows of the steps of Multi-Paxos.
 
-use crate::base::{ProcessId, t};
+use crate::base::{ProcessId, Vocabulary as _, Vote, t};
 use crate::protocol::multi::{LeaderStep, Source, Step};
 use crate::simulation::Names;
 use crate::view::gist::{Adoption, Gist};
@@ -27,6 +27,7 @@ pub fn gist(names: &Names, id: ProcessId, step: &Step) -> Option<Gist> {
         LeaderStep::Asked {
             ballot,
             slot,
+            value,
             source: source @ (Source::Reported(vote) | Source::InsteadOf(vote)),
             ..
         } => Gist::Adopts(Adoption {
@@ -35,6 +36,7 @@ pub fn gist(names: &Names, id: ProcessId, step: &Step) -> Option<Gist> {
             vote,
             instead_of: None,
             is_ignored: matches!(source, Source::InsteadOf(_)),
+            is_known: names.was_known(slot, Vote { ballot, value }),
         }),
         _ => return None,
     })

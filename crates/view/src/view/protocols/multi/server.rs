@@ -8,7 +8,7 @@ use crate::base::i18n::translate;
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, mark, phrase, t, tp};
 use crate::protocol::multi::{Node, Phase, Slot};
 use crate::simulation::{Cluster, Names, Process};
-use crate::view::progress::progress;
+use crate::view::progress::{out_of_reach, progress};
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
@@ -24,6 +24,8 @@ pub enum Detail {
     Promises((u16, u16)),
     /// A leader has this many votes, and needs that many.
     Votes((u16, u16)),
+    /// A candidate or a leader can no longer get the promises or votes that it waits for.
+    OutOfReach,
     /// The viewer believes that this server leads.
     Presumed,
     /// A leader cannot reach a quorum.
@@ -58,6 +60,7 @@ impl Detail {
             Self::Command(text) => fixed(&[text, text.rsplit_once(' ').map_or(text, |it| it.0)]),
             Self::Promises(count) => counted(*count, "promise"),
             Self::Votes(count) => counted(*count, "vote"),
+            Self::OutOfReach => fixed(&out_of_reach()),
             Self::Presumed => fixed(&[t!("a leader" @ "presumably")]),
             Self::NoQuorum => fixed(&[t!("no\u{a0}quorum")]),
             Self::SlowClock { is_stale: true } => {
@@ -187,6 +190,12 @@ impl Status {
         }
         let quorums = cluster.quorums_in(node.chosen() + 1);
         let leader = node.leader.as_ref().filter(|leader| !leader.is_outdone());
+        let counted = |detail| {
+            // A server cannot tell what the acceptors have promised to others.
+            let is_stuck =
+                viewer.is_none() && cluster.is_proposer_stuck(id, Some(node.chosen() + 1));
+            if is_stuck { Detail::OutOfReach } else { detail }
+        };
         let role = match leader.map(|leader| leader.phase()) {
             Some(Phase::Preparing {
                 ballot,
@@ -194,7 +203,7 @@ impl Status {
                 ..
             }) => {
                 let promises = Detail::Promises(quorums.promises().count(promised_by));
-                return status(Role::Candidate, Some(*ballot), promises);
+                return status(Role::Candidate, Some(*ballot), counted(promises));
             }
             // A leader cannot tell that it has lost its quorum, so show that only if there is no viewer.
             Some(Phase::Leading { ballot, .. })
@@ -210,7 +219,11 @@ impl Status {
                 };
                 let own = tallies.iter().find(|tally| tally.vote.ballot == *ballot);
                 let votes = own.map(|tally| Detail::Votes(quorums.votes().count(&tally.voted_by)));
-                return status(Role::Leader, Some(*ballot), votes.unwrap_or(Detail::None));
+                return status(
+                    Role::Leader,
+                    Some(*ballot),
+                    votes.map_or(Detail::None, counted),
+                );
             }
             _ if cluster.is_still_needed(id) => {
                 return status(Role::Leaving, None, Detail::StillNeeded);

@@ -62,7 +62,7 @@ impl Tabulator<Any> for LogTabulator {
         Table {
             columns: log.slots.iter().map(column).collect(),
             rows,
-            legend: &LEGEND[..2 + usize::from(is_wrong)],
+            legend: LEGEND[..2 + usize::from(is_wrong)].to_vec(),
             source: None,
         }
     }

@@ -361,7 +361,7 @@ impl Tabulator<Any> for Ballots {
                 .map(|&it| column(moment, it, &all[it]))
                 .collect(),
             rows: moment.setup.ids().filter_map(row).collect(),
-            legend: &LEGEND[..LEGEND.len() - usize::from(!has_refusal)],
+            legend: LEGEND[..LEGEND.len() - usize::from(!has_refusal)].to_vec(),
             source: source.map(|it| it.reason),
         }
     }
@@ -401,6 +401,7 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     let Moment { cluster, names, .. } = moment;
     let (tone, quorums) = (attempt.tone(cluster), cluster.quorums());
     let value = attempt.proposal.unwrap_or(attempt.own_value);
+    let is_stuck = |vote| cluster.is_tally_stuck(None, vote, &attempt.voted_by);
     let summary = match tone {
         Tone::Chosen => t!("◆ chosen").into(),
         Tone::Violation => t!("✗ also chosen").into(),
@@ -411,11 +412,15 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
             ),
             count => t!("{count} refused" | "{count} refused"),
         },
+        Tone::Plain if moment.viewer.is_none() && attempt.vote().is_some_and(is_stuck) => {
+            t!("cannot win").into()
+        }
         Tone::Plain => progress(quorums.votes().count(&attempt.voted_by), "vote"),
     };
     Column {
         key,
         title: phrase![names.ballot(attempt.ballot)],
+        remark: None,
         value: Some(
             attempt
                 .proposal

@@ -34,7 +34,9 @@ fn proposer(step: &ProposerStep) -> Option<Gist> {
         ProposerStep::Started {
             ballot, own_value, ..
         } => return Some(Gist::Starts(ballot, Some(own_value))),
-        ProposerStep::PromiseIgnored { .. } => return Some(Gist::IgnoresReply),
+        ProposerStep::PromiseIgnored { .. }
+        | ProposerStep::VoteIgnored { .. }
+        | ProposerStep::NackIgnored { .. } => return Some(Gist::IgnoresReply),
         ProposerStep::PromiseQuorum { ballot, source, .. } => (ballot, source),
         _ => return None,
     };
@@ -51,6 +53,7 @@ fn proposer(step: &ProposerStep) -> Option<Gist> {
         vote,
         instead_of: own.filter(|own| *own != vote.value),
         is_ignored,
+        is_known: false,
     }))
 }
 

@@ -4,14 +4,16 @@
 //! It also covers first-vote-wins (`naive`), a simpler protocol without ballots.
 
 use crate::base::{
-    Ballot, Phrase, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten, t, tp,
+    Ballot, Phrase, ProcessId, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten, t,
+    tp,
 };
-use crate::protocol::Tally;
 use crate::protocol::single::{Phase, Proposer};
+use crate::protocol::{Any, Tally};
 use crate::simulation::{Names, Process};
+use crate::view::description::Moment;
 use crate::view::face::parts::Tint;
 use crate::view::node::{Badge, Field, Node};
-use crate::view::progress::progress;
+use crate::view::progress::{out_of_reach, progress};
 
 /// Describes a process. `planned` is the value that the scenario's script will tell the process to propose.
 pub fn node(
@@ -61,6 +63,38 @@ pub fn node(
         }
     }
     node
+}
+
+/// Returns whether a proposer's ballot can no longer get its quorum. A single process's point of view cannot show that.
+pub fn is_proposer_stuck(moment: &Moment<Any>, id: ProcessId) -> bool {
+    moment.viewer.is_none() && moment.cluster.is_proposer_stuck(id, None)
+}
+
+/// Like [`is_proposer_stuck`], for the ballot whose votes a learner shows.
+pub fn is_learner_stuck(moment: &Moment<Any>, id: ProcessId) -> bool {
+    let Some(process) = moment.cluster.process(id) else {
+        return false;
+    };
+    let is_stuck = |tally: &Tally| {
+        moment
+            .cluster
+            .is_tally_stuck(Some(id), tally.vote, &tally.voted_by)
+    };
+    moment.viewer.is_none()
+        && learned(process).is_none()
+        && latest_tally(process).is_some_and(is_stuck)
+}
+
+/// Returns the texts for a stuck learner, longest first. They name the ballot, because a later one may still succeed.
+pub fn stuck_activity(names: &Names, process: &Process) -> Vec<Phrase> {
+    let mut texts = Vec::new();
+    if let Some(tally) = latest_tally(process).filter(|tally| !tally.vote.ballot.is_none()) {
+        let ballot = names.ballot(tally.vote.ballot);
+        texts.extend(out_of_reach().map(|progress| tp!("{progress} in {ballot}")));
+    }
+    let [_, brief] = out_of_reach();
+    texts.push(phrase![brief]);
+    texts
 }
 
 /// Returns the texts for a proposer's phase and ballot, longest first. An idle proposer has none.
@@ -137,13 +171,27 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     }
 }
 
-/// Returns the state of a process as lines of text. If it is seen from another process's point of view (`is_remote`),
-/// its count of replies is left out.
-pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: bool) -> Vec<Phrase> {
+/// Returns the state of a process as lines of text. If it is seen from another process's point of view, its count of
+/// replies is left out.
+pub fn lines(moment: &Moment<Any>, id: ProcessId, process: &Process) -> Vec<Phrase> {
+    let (names, quorums) = (&moment.names, moment.cluster.quorums());
+    let progress = |counted, reply, is_stuck| {
+        if is_stuck {
+            return out_of_reach()[0].to_owned();
+        }
+        progress(counted, reply)
+    };
     let mut lines = Vec::new();
     let is_done = matches!(phase(process), Some(Phase::Done { .. }));
-    if let Some((counted, what)) = answers(quorums, process).filter(|_| !is_remote && !is_done) {
-        lines.push(phrase![progress(counted, what)]);
+    if let Some((counted, what)) = answers(quorums, process)
+        && !moment.is_remote(id)
+        && !is_done
+    {
+        lines.push(phrase![progress(
+            counted,
+            what,
+            is_proposer_stuck(moment, id)
+        )]);
         lines.extend(
             refusals(process).map(|acceptors| tp!("refused by {who}", who = names.list(acceptors))),
         );
@@ -182,7 +230,11 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
         elsewhere,
     }) = latest_tally(process)
     {
-        let progress = progress(quorums.votes().count(voted_by), "vote");
+        let progress = progress(
+            quorums.votes().count(voted_by),
+            "vote",
+            is_learner_stuck(moment, id),
+        );
         // Name the value instead of the ballot if there are no ballots, or if a broken rule has added votes from other
         // ballots (`elsewhere`).
         lines.push(match elsewhere.is_empty() && !vote.ballot.is_none() {

@@ -1,6 +1,7 @@
 //! Follows each promise until its proposer counts it, so that a cell can say why it was not counted.
 
 use crate::base::{Ballot, ProcessId, t};
+use crate::export::transcript::Disregard;
 use crate::protocol::{HasKind as _, Kind};
 use crate::simulation::Envelope;
 use crate::view::description::Described;
@@ -13,6 +14,7 @@ impl Promise {
     fn remark(&self, promise: &str, has_proposed: bool) -> String {
         match self.fate {
             Fate::Lost => t!("{promise}, lost"),
+            Fate::Ignored => t!("{promise}, ignored"),
             Fate::Stale => t!("{promise}, counted for a later ballot"),
             Fate::InFlight if !has_proposed => t!("{promise}, not received"),
             _ if self.has_vote => t!("{promise}, not counted"),
@@ -38,8 +40,10 @@ impl<'a, P: Described> Builder<'a, P> {
         let source = self.source;
         self.delivered = Some(envelope);
         self.said = None;
-        if source.is_ignored(index) {
-            return self.set_fate(envelope, Fate::Ignored);
+        match source.disregard(index) {
+            Some(Disregard::Surplus) => return self.set_fate(envelope, Fate::Surplus),
+            Some(Disregard::Ignored) => return self.set_fate(envelope, Fate::Ignored),
+            None => {}
         }
         let lane = self.lane(envelope.from)?;
         let arrow = P::arrow(&source.names, source.cluster, envelope)?;
