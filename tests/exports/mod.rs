@@ -6,6 +6,7 @@
 
 mod animation;
 mod chart_reasons;
+mod chart_truth;
 mod charts;
 mod diagram;
 mod figure;
