@@ -48,7 +48,10 @@ fn a_message_leaves_above_its_senders_crash() {
         C  promise 1.P              down
         Nothing is chosen yet
     "#]].assert_eq(&text(&run, View::Lanes));
-    assert!(export_text(&run, Format::Mermaid).contains("Accept(1.P, x), sent before the crash"));
+    let mermaid = export_text(&run, Format::Mermaid);
+    let (above, below) = mermaid.split_once("P crashes").unwrap();
+    assert_eq!(above.matches("P sends Accept(1.P, x)").count(), 1);
+    assert!(below.contains("Accept(1.P, x), sent before the crash"));
 }
 
 #[test]

@@ -62,6 +62,7 @@ fn diagram<P: Described>(played: &Transcript<P>, notes: &[(usize, String)]) -> S
         orphans: orphans(played.events),
         unseen: unseen(played),
         waiting: played.cluster.count_under_way(),
+        announced: None,
     };
     out.heading();
     for says in broken_rules(setup)
@@ -117,6 +118,8 @@ struct Diagram<'a, P: Described> {
     unseen: BTreeMap<MessageId, usize>,
     /// The number of messages in flight at the end that the diagram has not mentioned.
     waiting: usize,
+    /// The sender and the message of the latest note on a sending.
+    announced: Option<(ProcessId, P::Message)>,
 }
 
 fn orphans<P: Described>(events: &[Event<P>]) -> BTreeSet<MessageId> {
@@ -246,13 +249,25 @@ impl<P: Described> Diagram<'_, P> {
         message
     }
 
-    /// Says where a script sends a message that no line delivers or loses.
+    /// Says where a message is sent, if its sender crashes before it arrives, or if no line of a script moves it.
     fn departure(&mut self, envelope: &Envelope<P::Message>) {
         if let Some(count) = self.unseen.remove(&envelope.id) {
             let message = self.played.message(&envelope.message);
             let says = format!("{message} ({})", t!("not yet arrived"));
             self.note(&participant(envelope.from), &says);
             self.waiting -= count;
+            self.announced = Some((envelope.from, envelope.message.clone()));
+            return;
+        }
+        let broadcast = (envelope.from, envelope.message.clone());
+        if self.orphans.contains(&envelope.id) && self.announced.as_ref() != Some(&broadcast) {
+            let name = visible(&self.played.setup().spec(envelope.from).name);
+            let says = t!(
+                "{name} sends {value}",
+                value = self.played.message(&envelope.message)
+            );
+            self.note(&participant(envelope.from), &says);
+            self.announced = Some(broadcast);
         }
     }
 
