@@ -196,7 +196,12 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
             let room = 2.0 * reach / cards.scale - width(&name, writer.font_size);
             phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
         }
-        None => node.activity.first().cloned().unwrap_or(tp!("learner")),
+        None => {
+            let fits =
+                |text: &&Phrase| phrase_width(text, writer.font_size) <= 2.0 * reach / cards.scale;
+            let activity = node.activity.iter().find(fits).or(node.activity.last());
+            activity.cloned().unwrap_or(tp!("learner"))
+        }
     };
     writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
     writer.face
