@@ -153,7 +153,7 @@ fn an_export_is_in_the_language_of_its_option_or_else_its_script() {
         errors.lines().count() == 1 && errors.contains("Line 1: there is no translation"),
         "{errors}"
     );
-    assert!(export("scenario", json).1.contains(r#""lang": "zh""#));
+    assert!(export("scenario", json).1.contains(r#""lang": "zh-CN""#));
     for (options, source, error) in [
         (
             "svg --lang tlh",
