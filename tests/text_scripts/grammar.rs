@@ -174,6 +174,8 @@ fn ordinary_scripts_have_no_warnings() {
         "A, B and C",
         "甲、乙、丙",
         "参与者A 参与者B",
+        "张三、李和平、王五",
+        "中国 埃及 法国",
         "1 2 3",
         "\"New York\" Rome",
         "A\nlearners L-1",
@@ -208,6 +210,20 @@ fn an_expectation_may_spell_a_value_as_it_was_typed_or_read() {
 }
 
 #[test]
+fn an_expected_log_may_have_commas_in_or_between_its_commands() {
+    let script = |commands: [&str; 2], log: &str| {
+        let [first, second] = commands;
+        format!(
+            "protocol multi-paxos\nservers A\nA proposes {first}\nA prepare -> A\nA proposes {second}\nA accept -> A\nexpect log {log}"
+        )
+    };
+    compiled(&script(["你好，世界", "a;b"], "你好，世界 a;b"));
+    compiled(&script(["a", "b"], "a、b"));
+    assert!(problem(&script(["a", "c"], "a、b")).contains("expected “a、b”"));
+    assert!(Compiled::of(&script(["a", "b"], "[a, b]")).error.is_some());
+}
+
+#[test]
 fn an_error_shows_a_line_that_works() {
     let start =
         "protocol multi-paxos\nservers A B C\nA proposes a\nA prepare -> A B\nA accept -> A B\n";
@@ -227,6 +243,13 @@ fn an_error_shows_a_line_that_works() {
             "B proposes \"set x 1\" in round 3",
         ),
         ("B proposes \"tea", "B proposes \"tea\""),
+        ("B proposes b at round 3", "B proposes b in round 3"),
+        ("B proposes b (round 3)", "B proposes b in round 3"),
+        ("B proposes iced tea # yum", "B proposes \"iced tea\" # yum"),
+        ("B proposes « iced tea »", "B proposes \"iced tea\""),
+        ("A sends prepare to C", "A prepare -> C"),
+        ("b and c crashes", "B and C crashes"),
+        ("B and C crash", "crash B and C"),
         ("A perpare -> C", "A prepare -> C"),
         ("A prepare C", "A prepare -> C"),
         ("crash c", "crash C"),
@@ -241,6 +264,9 @@ fn an_error_shows_a_line_that_works() {
     for (typed, working) in [
         ("{A, B, C}", "A, B, C"),
         ("A B C (my voters)", "A B C # (my voters)"),
+        ("Node 1, Node 2 and C", "\"Node 1\", \"Node 2\", C"),
+        ("X + Y + Z", "X Y Z"),
+        ("X Y X Z", "X Y Z"),
         ("are A and B", "A and B"),
         ("A B note", "A B \"note\""),
     ] {

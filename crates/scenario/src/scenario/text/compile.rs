@@ -17,7 +17,7 @@ use super::statement::{Action, Statement};
 pub const EMPTY_NOTE: &str = "note: ";
 
 /// The most replacements that are tried for a wrong line. Each compiles the script again.
-const MAX_REPAIRS: usize = 16;
+const MAX_REPAIRS: usize = 20;
 /// The most bytes in a line that is worth repeating in an error.
 const MAX_REPAIRED: usize = 500;
 
@@ -51,8 +51,13 @@ impl Compiled {
     pub fn of(text: &str) -> Self {
         let script = Script::read(text);
         let mut compiled = Self::of_script(&script, caption_of);
-        if let Some(problem) = compiled.error.as_mut().or(compiled.missed.first_mut()) {
-            add_working_line(problem, &script, text);
+        // A false expectation that works without its punctuation was misread, so it becomes an error too.
+        if let Some(problem) = compiled.problem()
+            && let Some(repair) = working_line(problem, &script, text)
+        {
+            let (line, why) = (problem.line, repair.explain(&problem.why));
+            compiled.missed.retain(|miss| miss.line != line);
+            compiled.error = Some(LineError { line, why });
         }
         compiled
     }
@@ -195,17 +200,12 @@ impl Compiled {
     }
 }
 
-/// Adds a line to an error that works in place of the wrong one, if one is found.
-fn add_working_line(problem: &mut LineError, script: &Script, text: &str) {
-    if check_size(text).is_err() {
-        return;
-    }
+/// Looks for a line that works in place of a wrong one, without a warning.
+fn working_line(problem: &LineError, script: &Script, text: &str) -> Option<Repair> {
+    check_size(text).ok()?;
     let number = problem.line;
-    let Some(wrong) =
-        lines(text).find(|line| line.number == number && line.text.len() <= MAX_REPAIRED)
-    else {
-        return;
-    };
+    let wrong =
+        lines(text).find(|line| line.number == number && line.text.len() <= MAX_REPAIRED)?;
     let mut repairs = punctuation(&wrong.text);
     if script.error.as_ref() == Some(problem) {
         repairs.extend(rewordings(&wrong.text, &script.setup));
@@ -215,8 +215,9 @@ fn add_working_line(problem: &mut LineError, script: &Script, text: &str) {
         let script = Script::read(&Vec::from_iter(lines).join("\n"));
         if script
             .error
-            .as_ref()
-            .is_some_and(|error| error.line <= number)
+            .iter()
+            .chain(&script.warnings)
+            .any(|remark| remark.line == number)
         {
             return false;
         }
@@ -226,9 +227,7 @@ fn add_working_line(problem: &mut LineError, script: &Script, text: &str) {
             *kind != RepairKind::Correction && missed.iter().any(|miss| miss.line == number);
         error.is_none_or(|error| error.line > number) && !is_missed
     };
-    if let Some(repair) = repairs.into_iter().take(MAX_REPAIRS).find(works) {
-        problem.why = repair.explain(&problem.why);
-    }
+    repairs.into_iter().take(MAX_REPAIRS).find(works)
 }
 
 fn no_caption(_: &Action, _: &Performance, _: &Rehearsal) -> String {

@@ -39,9 +39,9 @@ pub(super) fn check(
                 .map(|vote| cluster.text(vote.value).clone());
             expect.chosen = text.map_or(Expected::Nothing, Expected::Just);
         }),
-        Expectation::Log(commands) => {
-            log(commands, rehearsal).map(|()| expect.log = Some(chosen_log(cluster)))
-        }
+        Expectation::Log { whole, split } => log(split, rehearsal)
+            .or_else(|_| log(whole, rehearsal))
+            .map(|()| expect.log = Some(chosen_log(cluster))),
         Expectation::Violation(invariant) => violation(*invariant, rehearsal)
             .map(|()| expect.violation = invariant.map_or(Expected::Nothing, Expected::Just)),
         Expectation::Acceptors(names, claim) => {

@@ -15,7 +15,7 @@ use super::words::{
 
 const CONJUNCTIONS: [&str; 8] = ["and", "&", "＆", "和", "与", "及", "以及", "と"];
 /// The conjunctions that Chinese and Japanese write without spaces.
-pub(super) const JOINERS: [char; 4] = ['和', '与', '及', 'と'];
+const JOINERS: [char; 4] = ['和', '与', '及', 'と'];
 
 /// A name or value that was not read exactly as it was typed.
 pub(super) struct Spelling {
@@ -216,7 +216,7 @@ fn check_name(text: &str) -> Checked<()> {
 }
 
 /// Splits a word at its [`JOINERS`], if there is text on each side of them.
-fn conjuncts(text: &str) -> Option<Vec<&str>> {
+pub(super) fn conjuncts(text: &str) -> Option<Vec<&str>> {
     let parts = Vec::from_iter(text.split("以及").flat_map(|part| part.split(JOINERS)));
     (parts.len() > 1 && !parts.contains(&"")).then_some(parts)
 }

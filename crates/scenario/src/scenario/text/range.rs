@@ -6,7 +6,7 @@ use crate::scenario::limits;
 use super::words::Checked;
 
 /// The signs that can stand between the ends of a range. Longer ones come first.
-pub(super) const RANGE_SIGNS: [&str; 9] = ["...", "..", "……", "…", "-", "–", "—", "~", "～"];
+pub(super) const RANGE_SIGNS: [&str; 10] = ["...", "..", "……", "…", "-", "–", "—", "~", "～", "〜"];
 /// The words that can stand between the ends of a range, and are names elsewhere.
 pub(super) const RANGE_WORDS: [&str; 4] = ["到", "至", "to", "through"];
 

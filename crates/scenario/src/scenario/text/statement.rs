@@ -110,7 +110,11 @@ pub(super) enum Expectation {
         slot: Option<u32>,
         value: Option<ExpectedValue>,
     },
-    Log(Vec<Option<ExpectedValue>>),
+    /// A comma such as `、` without a space can be a part of a command or separate two, so either reading may hold.
+    Log {
+        whole: Vec<Option<ExpectedValue>>,
+        split: Vec<Option<ExpectedValue>>,
+    },
     Violation(Option<Invariant>),
     /// A claim about each of these acceptors.
     Acceptors(Vec<String>, Claim),

@@ -17,8 +17,8 @@ use super::statement::{
 };
 use super::warnings;
 use super::words::{
-    ARROW, BAR, CLAIMS, Checked, Form, KEYWORDS, LOG_VERBS, VERBS, Word, arguments, head, keys,
-    split,
+    ARROW, BAR, CLAIMS, Checked, Form, KEYWORDS, LOG_VERBS, VERBS, Word, arguments, as_values,
+    head, keys, split,
 };
 
 /// What a line says about the names and the value that it introduces.
@@ -328,12 +328,11 @@ fn expectation(mut words: Vec<Word>, scope: Scope) -> Checked<Expectation> {
         (["log", ..], _) if !setup.protocol.has_log() => return Err(translate(NEEDS_LOG).into()),
         (["log", ..], _) if slot.is_none() => {
             let is_gap = |word: &Word| ["nothing", "-", "_"].contains(&&*word.key);
-            Expectation::Log(
-                words[1..]
-                    .iter()
-                    .map(|word| (!is_gap(word)).then(|| expected(word, scope)))
-                    .collect(),
-            )
+            let command = |word: &Word| (!is_gap(word)).then(|| expected(word, scope));
+            Expectation::Log {
+                whole: as_values(&words[1..]).iter().map(command).collect(),
+                split: words[1..].iter().map(command).collect(),
+            }
         }
         _ => {
             let why = t!(

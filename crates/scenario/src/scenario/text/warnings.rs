@@ -4,47 +4,13 @@
 use crate::base::{Roles, t};
 
 use super::advice::shown;
-use super::names::{Item, JOINERS, Reading, names_of};
+use super::names::{Item, Reading, conjuncts, names_of};
 use super::range::range_in;
 use super::words::{Word, quoted};
 
 /// Words that suggest a sentence or a count rather than a list.
-const PROSE: [&str; 34] = [
-    "are",
-    "is",
-    "the",
-    "of",
-    "or",
-    "to",
-    "with",
-    "plus",
-    "named",
-    "called",
-    "include",
-    "only",
-    "etc",
-    "respectively",
-    "each",
-    "total",
-    "und",
-    "et",
-    "그리고",
-    "및",
-    "two",
-    "three",
-    "four",
-    "five",
-    "six",
-    "seven",
-    "eight",
-    "nine",
-    "acceptor",
-    "proposer",
-    "node",
-    "nodes",
-    "server",
-    "replicas",
-];
+const PROSE: &str = "are is the of or to with plus named called include only etc respectively each total und et 그리고 및 \
+    two three four five six seven eight nine acceptor proposer node nodes server replicas";
 
 /// Says how a word was read, if that differs from how it was typed.
 pub(super) fn respelled(word: &Word, read: &[String]) -> Option<String> {
@@ -70,11 +36,25 @@ pub(super) fn declaration(words: &[Word], items: &[Item], roles: Roles) -> Vec<S
         .iter()
         .filter_map(|item| change(item, items.len() == 1));
     let mut warnings = Vec::from_iter(changes.chain(uneven(words, items)));
-    let is_only_acceptor = roles.acceptor && items.len() == 1;
-    if let Some(item) = items
-        .iter()
-        .find(|item| stands_out(item, items, is_only_acceptor))
-    {
+    let names = names_of(items);
+    let is_doubtful = |item: &&Item| {
+        let (word, name) = (&item.words[0], &item.names[0]);
+        let others = Vec::from_iter(
+            names
+                .iter()
+                .filter(|other| *other != name)
+                .map(|other| &**other),
+        );
+        let is_prose =
+            PROSE.split_whitespace().any(|prose| prose == word.key) || is_conjunction(name, &names);
+        // A respelled name already has a warning.
+        let stands_out = word.typed == *name
+            && (is_count(name, &others)
+                || is_list(name, &others)
+                || roles.acceptor && others.is_empty() && !is_label(name));
+        item.reading == Reading::New && !word.is_quoted() && (is_prose || stands_out)
+    };
+    if let Some(item) = items.iter().find(is_doubtful) {
         let name = &item.names[0];
         warnings.push(t!(
             "{word} is read as the name of one process. If it is one, write {quoted}. Otherwise list each process by name, and start a comment with #.",
@@ -141,28 +121,54 @@ fn uneven(words: &[Word], items: &[Item]) -> Option<String> {
     ))
 }
 
-/// Returns whether a new name looks like something else: prose, a count, or a list with an unknown separator.
-fn stands_out(item: &Item, items: &[Item], is_only_acceptor: bool) -> bool {
-    let (word, name) = (&item.words[0], &item.names[0]);
-    if item.reading != Reading::New || word.is_quoted() || word.typed != *name {
+/// Returns whether a name is a word with at most a number after it. A cluster's only acceptor with any other name is
+/// more likely a list or a range in an unknown notation.
+fn is_label(name: &str) -> bool {
+    let stem = name.trim_end_matches(char::is_numeric);
+    stem.chars().all(char::is_alphabetic) && conjuncts(name).is_none()
+}
+
+/// Returns whether a name stands where a conjunction of any language would, as in `Ana Luis y Marta`.
+fn is_conjunction(name: &str, list: &[String]) -> bool {
+    let [.., before, word, last] = list else {
         return false;
-    }
-    let others = Vec::from_iter(names_of(items).into_iter().filter(|other| other != name));
-    let is_number = |name: &String| name.starts_with(char::is_numeric);
-    let is_count =
-        is_number(name) && name != "1" && !name.contains('.') && !others.iter().any(is_number);
-    let is_odd_sign = |letter: char| {
-        let is_usual = !is_only_acceptor && "-.:@'’′".contains(letter) || letter == '_';
-        // Chinese attaches a count, as in `三个节点`, and “etc.” without a space.
-        let is_particle = JOINERS.contains(&letter) || "个等".contains(letter);
-        let is_sign = letter.is_ascii_punctuation() || "–—…～／（）【】".contains(letter);
-        (is_particle || is_sign && !is_usual) && !others.iter().any(|other| other.contains(letter))
     };
-    // Beside other names, `A1-3` is a name. It may be a range if no other name is an ordinary one with a dash.
-    let is_short_range = |name: &String| range_in(name, true).is_some();
-    let may_be_range = is_short_range(name)
-        && !others
+    let is_short = name.chars().count() <= 3 && name.chars().all(char::is_lowercase);
+    word == name
+        && is_short
+        && [before, last]
             .iter()
-            .any(|other| other.contains('-') && !is_short_range(other));
-    may_be_range || PROSE.contains(&&*word.key) || is_count || name.chars().any(is_odd_sign)
+            .all(|other| other.starts_with(char::is_uppercase))
+}
+
+/// Returns whether a name is the only number in its list. Chinese attaches a count, as in `三个节点`, and “etc.”.
+fn is_count(name: &str, others: &[&str]) -> bool {
+    let is_number = |name: &str| {
+        name.starts_with(char::is_numeric) || name.contains('个') || name.ends_with('等')
+    };
+    is_number(name) && name != "1" && !name.contains('.') && !others.iter().copied().any(is_number)
+}
+
+/// Returns whether a name has a sign or a conjunction that may separate names, and that the other names lack.
+fn is_list(name: &str, others: &[&str]) -> bool {
+    let is_sign = |letter: char| {
+        letter.is_ascii_punctuation() && !"_-.:@'".contains(letter)
+            || "–—…～／（）【】".contains(letter)
+    };
+    let is_own_sign =
+        |letter| is_sign(letter) && !others.iter().any(|other| other.contains(letter));
+    let are_like_others = |parts: Vec<&str>| {
+        others
+            .iter()
+            .any(|other| parts.iter().all(|part| part.len() == other.len()))
+    };
+    // Beside other names, `A1-3` is a name. It may be a range unless another name has a dash for another reason.
+    let is_range = |name: &str| range_in(name, true).is_some();
+    name.chars().any(is_own_sign)
+        || name.chars().all(is_sign)
+        || conjuncts(name).is_some_and(are_like_others)
+        || is_range(name)
+            && others
+                .iter()
+                .all(|other| !other.contains('-') || is_range(other))
 }

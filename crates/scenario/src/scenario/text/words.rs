@@ -54,7 +54,7 @@ const PLAIN_ARROWS: [&str; 4] = [ARROW, "→", "-->", "–>"];
 pub(super) const BAR: &str = "|";
 const QUOTES: [&str; 2] = ["\"“”„", "'‘’"];
 pub(super) const COLONS: [char; 2] = [':', '：'];
-pub(super) const COMMAS: [char; 5] = [',', '，', '、', ';', '；'];
+pub(super) const COMMAS: [char; 6] = [',', '，', '、', '،', ';', '；'];
 const PERIODS: [char; 3] = ['.', '。', '．'];
 pub(super) const BRACKETS: [(char, char); 7] = [
     ('(', ')'),
@@ -67,6 +67,7 @@ pub(super) const BRACKETS: [(char, char); 7] = [
 ];
 
 /// A keyword, name or value.
+#[derive(Clone)]
 pub(super) struct Word {
     /// The word without quotation marks, and without the punctuation that ends it.
     pub text: String,
@@ -143,7 +144,7 @@ fn after_arrow(text: &str) -> Option<&str> {
     let mut tip = text;
     for _ in 0..3 {
         tip = tip
-            .strip_prefix(['-', '–', '—', '−', '－', '='])
+            .strip_prefix(['-', '–', '—', '−', '－', '=', '＝'])
             .unwrap_or(tip);
     }
     let after_tip = [">>", ">", "＞", "》", "&gt;"]
@@ -193,7 +194,27 @@ pub(super) fn split(text: &str, form: Form) -> Checked<Vec<Word>> {
     Ok(lexer.finish())
 }
 
-fn is_among(word: &str, keywords: &[&str]) -> bool {
+/// Joins the words that would be one value, because only punctuation that a value may contain separates them.
+pub(super) fn as_values(words: &[Word]) -> Vec<Word> {
+    let mut values: Vec<Word> = Vec::new();
+    for word in words {
+        let is_attached = !word.is_quoted()
+            && !word
+                .gap
+                .contains(|letter: char| letter.is_whitespace() || letter == ',');
+        match values.last_mut() {
+            Some(value) if is_attached && !value.is_quoted() => {
+                value.text = format!("{}{}{}", value.typed, word.gap, word.text);
+                value.typed = format!("{}{}{}", value.typed, word.gap, word.typed);
+                value.key = value.text.to_ascii_lowercase();
+            }
+            _ => values.push(word.clone()),
+        }
+    }
+    values
+}
+
+pub(super) fn is_among(word: &str, keywords: &[&str]) -> bool {
     keywords.iter().any(|key| key.eq_ignore_ascii_case(word))
 }
 
