@@ -156,7 +156,7 @@ fn a_sequence_shows_faults_reports_and_late_messages() {
         o----->-----?-----?     |  Accept(1, x)
         o----->     |     |     |  Accept(1, x) (duplicate)
         < - - o     |     |     |  Accepted(1, x)
-        < - - o     |     |     |  Accepted(1, x)
+        < - - o     |     |     |  Accepted(1, x) (duplicate)
         =========================  Partition: P,A | B,C,Q
         |     |     |     |     +  Q proposes y
         |     ?-----<-----<-----o  Prepare(2)

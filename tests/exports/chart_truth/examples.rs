@@ -153,3 +153,61 @@ fn a_new_leader_does_not_doubt_a_slot_that_it_has_learned() {
     let log = svg(&run, View::Log, 680.0).unwrap();
     assert!(log.contains("slot 2, recovered") && log.contains("slot 3, known to be chosen"));
 }
+
+#[test]
+fn a_loss_stays_below_the_notes_that_precede_it() {
+    let run = script(
+        "acceptors A B C\nP proposes x\nP prepare -> all\nP accept -> A\nnote: On its way.\nP accept -> B lost\nnote: Lost.",
+    );
+    let sequence = text(&run, View::Sequence);
+    let (_, below) = sequence.split_once("[1]").unwrap();
+    assert!(below.contains("Accept(1.P, x) (lost) [2]"), "{sequence}");
+    let lanes = text(&run, View::Lanes);
+    assert!(
+        lanes.contains("P sends x [1]  P’s Accept, later [2]"),
+        "{lanes}"
+    );
+}
+
+#[test]
+fn the_copy_that_comes_second_is_the_duplicate() {
+    let start = "acceptors A B C\nP proposes x\nP prepare -> all\n";
+    let run = script(&format!(
+        "{start}P accept -> A twice\nP accept -> B lost\nP accept -> B twice"
+    ));
+    for diagram in [
+        text(&run, View::Sequence),
+        export_text(&run, Format::Mermaid),
+    ] {
+        for remark in [
+            "Accept(1.P, x) (duplicate)",
+            "Accepted(1.P, x) (duplicate)",
+            "Accept(1.P, x) (sent again)",
+        ] {
+            assert_eq!(diagram.matches(remark).count(), 1, "{remark}: {diagram}");
+        }
+    }
+    // On a real network, a copy can overtake its original.
+    let mermaid = export_text(&super::super::play("rough-network"), Format::Mermaid);
+    let mut seen = Vec::new();
+    for line in mermaid.lines().filter(|line| line.contains("Prepare(")) {
+        let message = &line[..line.rfind("Prepare(").unwrap() + "Prepare(1.P)".len()];
+        let message = message.replace("-x", "-)");
+        assert_eq!(
+            line.contains("(duplicate)"),
+            seen.contains(&message) && !line.contains("is lost"),
+            "{line}"
+        );
+        seen.push(message);
+    }
+}
+
+#[test]
+fn a_rejected_command_stays_in_flight_and_the_last_log_is_named() {
+    let source = format!(
+        "{LEADER}A proposes b\nnote: Sent.\nC retries\nC prepare -> C\nA accept slot 2 -> C\nA accept slot 2 -> B lost"
+    );
+    let texts = log(&source);
+    let (_, end) = texts.split_once("At the end").unwrap();
+    assert!(end.contains("b|in flight"), "{texts}");
+}

@@ -73,7 +73,7 @@ fn identity(label: &str) -> &str {
 fn pair<'a>(played: &'a Played, diagram: &'a Diagram) -> Result<Vec<Drawn<'a>>, String> {
     let names = played.names();
     let (mut arrows, mut drawn) = (Vec::from_iter(&diagram.arrows), Vec::new());
-    let (mut votes, mut waiting) = (0, 0);
+    let (mut votes, mut waiting, mut received) = (0, 0, Vec::new());
     for message in messages(played) {
         let Envelope {
             from,
@@ -83,11 +83,16 @@ fn pair<'a>(played: &'a Played, diagram: &'a Diagram) -> Result<Vec<Drawn<'a>>, 
             ..
         } = message.envelope;
         let label = paxos_playground::base::Phrase(vec![names.message(content)]).to_string();
+        let is_grant = [Kind::Promise, Kind::Accepted].contains(&content.kind());
+        let is_repeated = *copy || is_grant && received.contains(&(from, to, content));
+        if message.fate == Fate::Arrived {
+            received.push((from, to, content));
+        }
         let is_it = |arrow: &&Arrow| {
             let is_copy = arrow.label.contains("duplicate") || arrow.label.contains("sent again");
             (&*arrow.from, &*arrow.to) == (&*names.name(*from), &*names.name(*to))
                 && (identity(&arrow.label), arrow.fate, is_copy)
-                    == (identity(&label), message.fate, *copy)
+                    == (identity(&label), message.fate, is_repeated)
         };
         let is_for_follower = content.slot().is_some()
             && content.kind() == Kind::Accepted

@@ -11,10 +11,11 @@ use crate::protocol::Milestone;
 use crate::simulation::{Envelope, Event, Fact, MessageId, Millis};
 use crate::view::letters::columns;
 
+use super::delivery::{Disregard, disregard, repetition};
 use super::film::{broken_rules, unusual_quorums};
 use super::language::comma_list;
 use super::names::{one_line, visible};
-use super::transcript::{Disregard, Transcript, disregard};
+use super::transcript::Transcript;
 use super::wrap::wrapped;
 use crate::view::description::Described;
 
@@ -286,7 +287,13 @@ impl<P: Described> Diagram<'_, P> {
                 };
                 let has_report = P::arrow(&played.names, played.cluster, envelope)
                     .is_some_and(|arrow| !arrow.reports.is_empty());
-                let message = self.with_origin(envelope, played.message(&envelope.message));
+                let mut message = played.message(&envelope.message);
+                if let Some(repetition) =
+                    repetition(&played.names, &played.events[..index], envelope)
+                {
+                    message = format!("{message} ({})", repetition.remark());
+                }
+                let message = self.with_origin(envelope, message);
                 let says = match disregard(&played.names, played.events, index) {
                     Some(Disregard::Ignored) => t!("{message}, ignored"),
                     // The report would otherwise seem to contradict the proposal.

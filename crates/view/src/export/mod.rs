@@ -6,6 +6,7 @@
 //! requires.
 
 mod chart;
+mod delivery;
 mod earlier;
 mod figure;
 mod film;

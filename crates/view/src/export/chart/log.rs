@@ -137,7 +137,7 @@ impl<'a, P: Described> Log<'a, P> {
         (table, in_flight)
     }
 
-    /// Writes each command that is sent, but has reached no acceptor, into the empty entries of its receivers. Returns
+    /// Writes each command that is sent, but has no vote yet, into the empty entries of its receivers. Returns
     /// a sentence on those that have no such entry.
     fn add_in_flight(
         &self,
@@ -146,16 +146,27 @@ impl<'a, P: Described> Log<'a, P> {
         events: usize,
     ) -> Option<String> {
         let source = self.source;
-        let has_arrived = |request: &Envelope<P::Message>| {
-            let is_arrival = |event: &Event<P>| matches!(&event.fact, Fact::Delivered(other) if other.message == request.message);
+        let proposal = |envelope: &Envelope<P::Message>| {
+            (
+                P::style_of(source.setup, envelope).slot,
+                P::subject(&envelope.message),
+            )
+        };
+        let has_vote = |request: &Envelope<P::Message>| {
+            let is_vote = |event: &Event<P>| match &event.fact {
+                Fact::Sent(reply) => {
+                    reply.message.kind() == Kind::Accepted && proposal(reply) == proposal(request)
+                }
+                _ => false,
+            };
             let earlier = source.events[..events].iter().rev();
             earlier
                 .take_while(|event| event.at >= request.sent)
-                .any(is_arrival)
+                .any(is_vote)
         };
         let mut requests = Vec::from_iter(cluster.under_way());
         requests.retain(|envelope| {
-            envelope.message.kind() == Kind::Accept && !envelope.copy && !has_arrived(envelope)
+            envelope.message.kind() == Kind::Accept && !envelope.copy && !has_vote(envelope)
         });
         // An entry has room for one command, so the newest comes first.
         requests.sort_by_key(|envelope| Reverse(envelope.id));

@@ -1,14 +1,14 @@
 //! The part of a run that a diagram shows, and the sentences that the views share.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Vote, t};
+use crate::export::delivery::{Disregard, Repetition, disregard, repetition};
 use crate::export::film::{Script, broken_rules, unusual_quorums};
 use crate::export::language::comma_list;
 use crate::export::names::visible;
-use crate::export::transcript::{Disregard, disregard};
-use crate::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names, Nth, Setup, Stored};
+use crate::simulation::{Cluster, Envelope, Event, Fact, LossReason, Names, Setup, Stored};
 use crate::view::description::{Described, Moment};
 use crate::view::frame::Frame;
-use crate::view::gist::{Adoption, Gist};
+use crate::view::gist::Adoption;
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::table::Tone;
 
@@ -81,35 +81,8 @@ impl<'a, P: Described> Source<'a, P> {
         disregard(&self.names, &self.events, index)
     }
 
-    /// Returns whether an event ends what a process was doing: it crashes, or starts a ballot.
-    pub fn is_fresh_start(&self, event: &Event<P>, id: ProcessId) -> bool {
-        match &event.fact {
-            Fact::Crashed { process, .. } => *process == id,
-            Fact::Step { process, step } if *process == id => {
-                matches!(P::gist(&self.names, id, step), Some(Gist::Starts(..)))
-            }
-            _ => false,
-        }
-    }
-
-    /// Returns whether a copy that moves in the event with this index is a retransmission. A script has to duplicate a
-    /// message before it is lost, but its reader sees the sender repeat it, unless the sender has moved on.
-    pub fn is_resent(&self, index: usize, copy: &Envelope<P::Message>) -> bool {
-        if !copy.copy || !self.cluster.is_scripted() {
-            return false;
-        }
-        let is_original =
-            |other: &Envelope<P::Message>| !other.copy && Nth::of(other) == Nth::of(copy);
-        let mut is_lost = false;
-        for event in self.events[..index].iter().rev() {
-            match &event.fact {
-                Fact::Lost { envelope, .. } => is_lost |= is_original(envelope),
-                Fact::Sent(envelope) if is_original(envelope) => return is_lost,
-                _ if self.is_fresh_start(event, copy.from) => return false,
-                _ => {}
-            }
-        }
-        false
+    pub fn repetition(&self, index: usize, envelope: &Envelope<P::Message>) -> Option<Repetition> {
+        repetition(&self.names, &self.events[..index], envelope)
     }
 
     /// Returns whether a process is running at the start of the diagram.

@@ -77,6 +77,8 @@ struct Builder<'a, P: Described> {
     seen: Vec<usize>,
     /// The number of columns that take no more cells.
     closed: usize,
+    /// The number of columns that a note has closed, which take no losses either.
+    noted: usize,
     /// The message that was delivered last.
     delivered: Option<&'a Envelope<P::Message>>,
 }
@@ -105,6 +107,7 @@ impl Lanes {
             attempts: Vec::new(),
             votes: Vec::new(),
             closed: 0,
+            noted: 0,
             delivered: None,
         };
         for index in 0..source.events.len() {
@@ -163,6 +166,7 @@ impl<'a, P: Described> Builder<'a, P> {
                 .as_ref()
                 .is_some_and(|it| it.cells.iter().all(|cell| cell.look == Look::Plate));
             self.closed = self.requests.len() - usize::from(is_all_lost);
+            self.noted = self.closed;
             last.map_or(&mut self.lanes.opening, |column| &mut column.notes)
                 .push((index, events));
         }

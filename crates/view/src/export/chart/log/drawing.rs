@@ -1,7 +1,8 @@
 //! Draws the panels of the log view, each above its notes.
 
+use crate::base::t;
 use crate::export::chart::block::{Align, Block, Look, SOFT};
-use crate::export::chart::sheet::{MARGIN, Sheet};
+use crate::export::chart::sheet::{MARGIN, Sheet, stroke};
 use crate::export::chart::{Notes, Request};
 use crate::export::film::Grid;
 use crate::view::description::Described;
@@ -12,7 +13,7 @@ use crate::view::table::Table;
 use super::{Log, Panel, is_blank, slots};
 
 /// The space above each panel but the first, in pixels.
-const GAP: f64 = 18.0;
+const GAP: f64 = 22.0;
 
 impl<P: Described> Log<'_, P> {
     pub fn draw(&self, sheet: &mut Sheet, request: Request) {
@@ -25,7 +26,7 @@ impl<P: Described> Log<'_, P> {
         };
         for (index, panel) in self.panels.iter().enumerate() {
             if index > 0 {
-                sheet.y += GAP;
+                start_panel(sheet, panel);
             }
             // A note on the start of the run needs no empty table.
             let is_omitted = index == 0
@@ -152,6 +153,21 @@ impl<P: Described> Log<'_, P> {
             (grid, y)
         };
         (0..columns.len()).step_by(grid.columns).map(band).collect()
+    }
+}
+
+/// Separates a panel from the notes of the one before, and names the last if no note does.
+fn start_panel(sheet: &mut Sheet, panel: &Panel) {
+    let y = sheet.y + GAP / 2.0;
+    sheet.add(
+        0,
+        stroke(&["life"], (MARGIN, y), (MARGIN + sheet.room(), y)),
+    );
+    sheet.y += GAP;
+    if panel.notes.is_empty() {
+        let block = Block::new(t!("At the end"), Look::Bold, SOFT, sheet.room());
+        sheet.add(0, block.draw(MARGIN, sheet.y, Align::Left));
+        sheet.y += block.height;
     }
 }
 

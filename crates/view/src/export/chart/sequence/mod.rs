@@ -11,8 +11,8 @@ mod twins;
 use std::collections::BTreeMap;
 
 use crate::base::{Ballot, ProcessId, t};
+use crate::export::delivery::{Disregard, Repetition};
 use crate::export::language::comma_list;
-use crate::export::transcript::Disregard;
 use crate::view::description::Described;
 use crate::view::gist::Background;
 use crate::view::table::Tone;
@@ -95,13 +95,6 @@ struct Message {
     /// Why the receiver has no use for it, if readers could expect otherwise.
     disregard: Option<Disregard>,
     legs: Vec<Leg>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Repetition {
-    Duplicate,
-    /// The sender repeats a lost message.
-    Resent,
 }
 
 #[derive(Clone, Copy)]
@@ -251,12 +244,8 @@ impl Message {
         let has_arrival = line.iter().any(|leg| leg.fate == Fate::Arrived);
         let words = [
             (
-                self.repetition == Some(Repetition::Duplicate),
-                t!("noun" @ "duplicate"),
-            ),
-            (
-                self.repetition == Some(Repetition::Resent),
-                t!("sent again"),
+                self.repetition.is_some(),
+                self.repetition.map_or("", Repetition::remark),
             ),
             (is_orphan, t!("sent before the crash")),
             (is_late && has_arrival, t!("late")),

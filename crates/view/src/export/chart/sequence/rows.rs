@@ -10,7 +10,7 @@
 mod waiting;
 
 use crate::base::{ProcessId, ProcessSet, t};
-use crate::export::transcript::Disregard;
+use crate::export::delivery::{Disregard, Repetition};
 use crate::protocol::{HasKind as _, Unfinished};
 use crate::simulation::{Envelope, Fact, MessageId};
 use crate::view::description::Described;
@@ -20,7 +20,7 @@ use crate::view::style::Outline;
 use crate::view::table::Tone;
 
 use super::super::source::{Source, has_cause};
-use super::{Body, Fate, Leg, Lifeline, Message, Omission, Own, Remark, Repetition, Row, Sequence};
+use super::{Body, Fate, Leg, Lifeline, Message, Omission, Own, Remark, Row, Sequence};
 
 /// When a message was sent.
 #[derive(Clone, Copy, Default)]
@@ -28,7 +28,6 @@ struct Departure {
     event: usize,
     /// The number of rows up to the sender's last one.
     rows: usize,
-    is_resent: bool,
 }
 
 /// How far a process has come in the diagram.
@@ -138,19 +137,17 @@ impl<'a, P: Described> Builder<'a, P> {
                 if has_violation {
                     sender.open = rows;
                 }
-                let departure = Departure {
-                    event: index,
-                    rows,
-                    is_resent: false,
-                };
+                let departure = Departure { event: index, rows };
                 self.depart(envelope.id, departure);
             }
             Fact::Duplicated { envelope, of, .. } => self.depart(envelope.id, self.departure(*of)),
-            Fact::Released { envelope } if source.is_resent(index, envelope) => {
+            Fact::Released { envelope }
+                if envelope.copy
+                    && source.repetition(index, envelope) == Some(Repetition::Resent) =>
+            {
                 let departure = Departure {
                     event: index,
                     rows: self.sequence.rows.len(),
-                    is_resent: true,
                 };
                 self.depart(envelope.id, departure);
             }
@@ -276,18 +273,13 @@ impl<'a, P: Described> Builder<'a, P> {
             |&(slot, vote): &(_, _)| (source.report(slot, vote), source.color_of_vote(vote));
         let style = P::style_of(source.setup, envelope);
         let (ballot, _) = P::subject(&envelope.message);
-        let repetition = if self.departure(envelope.id).is_resent {
-            Repetition::Resent
-        } else {
-            Repetition::Duplicate
-        };
         Some(Message {
             label: arrow.label,
             color: CLASSES[style.hue],
             is_reply: style.is_answer,
             is_rejection: style.outline == Outline::Pointed,
             stage: ballot.map(|ballot| (ballot, !envelope.message.kind().is_first_phase())),
-            repetition: envelope.copy.then_some(repetition),
+            repetition: source.repetition(index, envelope),
             // A surplus reply needs a remark only if its report would seem to contradict the proposal.
             disregard: source
                 .disregard(index)
@@ -311,6 +303,7 @@ impl<'a, P: Described> Builder<'a, P> {
     }
 
     /// Adds a message to a row. `is_ordered` says that it must stay below its receiver's rows and the closed ones.
+    /// It always stays below the notes.
     fn message(
         &mut self,
         index: usize,
@@ -328,7 +321,7 @@ impl<'a, P: Described> Builder<'a, P> {
         let first = sent.rows.max(if is_ordered {
             self.process(to).open.max(self.closed)
         } else {
-            0
+            self.sequence.marks.last().map_or(0, |&(rows, _)| rows)
         });
         let row = self.add(
             self.row_for(first, envelope, &message, &leg),

@@ -1,7 +1,7 @@
 //! Follows each promise until its proposer counts it, so that a cell can say why it was not counted.
 
 use crate::base::{Ballot, ProcessId, t};
-use crate::export::transcript::Disregard;
+use crate::export::delivery::Disregard;
 use crate::protocol::{HasKind as _, Kind};
 use crate::simulation::Envelope;
 use crate::view::description::Described;

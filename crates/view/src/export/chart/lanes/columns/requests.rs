@@ -3,6 +3,7 @@
 use crate::base::{Ballot, t};
 use crate::export::chart::block::{Look, RED};
 use crate::export::chart::source::has_cause;
+use crate::export::delivery::is_fresh_start;
 use crate::simulation::{Envelope, Event, Fact, LossReason};
 use crate::view::description::Described;
 
@@ -30,7 +31,8 @@ impl<P: Described> Builder<'_, P> {
             _ => false,
         };
         let later = source.events[index..].iter();
-        let mut meanwhile = later.take_while(|event| !source.is_fresh_start(event, envelope.from));
+        let mut meanwhile =
+            later.take_while(|event| !is_fresh_start(&source.names, event, envelope.from));
         if !meanwhile.any(is_its_end) {
             self.open_request(index + 1, request);
         }
@@ -49,7 +51,7 @@ impl<P: Described> Builder<'_, P> {
     }
 
     /// Marks a request that never reaches its acceptor: after the crash or cut that loses it, or else in the column of
-    /// its broadcast.
+    /// its broadcast, unless a note stands between.
     pub(super) fn lose_request(
         &mut self,
         events: usize,
@@ -59,7 +61,7 @@ impl<P: Described> Builder<'_, P> {
         let request = request_in::<P>(envelope);
         let lane = self.lane(envelope.to).filter(|_| !envelope.copy)?;
         let column = self.requests.iter().rposition(|it| *it == Some(request));
-        let column = column.filter(|_| !has_cause(why));
+        let column = column.filter(|&column| column >= self.noted && !has_cause(why));
         let column = column.unwrap_or_else(|| self.column_for(events, lane, request));
         let cell = Cell::new(lane, events, format!("× {}", t!("lost")), Look::Plate, RED);
         self.lanes.columns[column]
