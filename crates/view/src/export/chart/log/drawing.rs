@@ -26,7 +26,7 @@ impl<P: Described> Log<'_, P> {
         };
         for (index, panel) in self.panels.iter().enumerate() {
             if index > 0 {
-                start_panel(sheet, panel);
+                start_panel(sheet, panel, self.panels[index - 1].events + 1);
             }
             // A note on the start of the run needs no empty table.
             let is_omitted = index == 0
@@ -156,17 +156,18 @@ impl<P: Described> Log<'_, P> {
     }
 }
 
-/// Separates a panel from the notes of the one before, and names the last if no note does.
-fn start_panel(sheet: &mut Sheet, panel: &Panel) {
+/// Separates a panel from the notes of the one before, and names the last if no note does. Both appear after
+/// this many events.
+fn start_panel(sheet: &mut Sheet, panel: &Panel, events: usize) {
     let y = sheet.y + GAP / 2.0;
     sheet.add(
-        0,
+        events,
         stroke(&["life"], (MARGIN, y), (MARGIN + sheet.room(), y)),
     );
     sheet.y += GAP;
     if panel.notes.is_empty() {
         let block = Block::new(t!("At the end"), Look::Bold, SOFT, sheet.room());
-        sheet.add(0, block.draw(MARGIN, sheet.y, Align::Left));
+        sheet.add(events, block.draw(MARGIN, sheet.y, Align::Left));
         sheet.y += block.height;
     }
 }
