@@ -107,6 +107,8 @@ test('copy updates a copy by af1019e0, whichever compiler built that, unless the
     'paxos_program.js': '__wbg_any_build',
   };
   assertUpdated(folderWith(old), ['index.html', 'paxos_core.js', 'sw.js', 'paxos_program.js']);
+  const downgraded = { ...old, [RECORD]: record({ 'index.html': 'Newer' }) };
+  assertUpdated(folderWith(downgraded), ['index.html', 'paxos_core.js']);
   const edited = { 'index.html': 'Mine', 'sw.js': `${old['sw.js']}// Mine`, 'LICENSE-MIT': 'Mine', 'program.js': '' };
   assertRefused(['copy'], folderWith({ ...old, ...edited }), Object.keys(edited));
 });

@@ -44,8 +44,8 @@ const parseRecord = content => parse(content)?.copiedByPaxosPlayground ?? undefi
 const formatRecord = (/** @type {Hashes} */ hashes) => `${JSON.stringify({ copiedByPaxosPlayground: hashes })}\n`;
 
 /**
- * Returns the hashes of a copy by the release af1019e0, which wrote no record. Its `sw.js` lists the files that differ
- * between builds. af1019e0.json has the others, and `sw.js` itself without that list.
+ * Returns the hashes of a copy by the release af1019e0, which wrote no record. af1019e0.json has those of its release
+ * build, and of `sw.js` without its first line. That line lists the files that differ in another compiler's build.
  * @param {string} folder
  * @returns {Hashes}
  */
@@ -56,7 +56,7 @@ function hashesWithoutRecord(folder) {
   const [line = '', list] = CACHED_FILES.exec(worker.toString('latin1')) ?? [];
   const cached = parse(list);
   if (!cached) return hashes;
-  for (const [file, hash] of cached) hashes[file] = [String(hash).slice(0, HASH_LENGTH)];
+  for (const [file, hash] of cached) (hashes[file] ??= []).push(String(hash).slice(0, HASH_LENGTH));
   if (hasHash(worker.subarray(line.length), hashes['sw.js'])) hashes['sw.js'] = [hashOf(worker)];
   for (const file of GENERATED) {
     const content = contentOf(join(folder, file));
@@ -65,8 +65,13 @@ function hashesWithoutRecord(folder) {
   return hashes;
 }
 
-/** Returns the hashes of the files that earlier copies have written into a folder. */
-const recordedHashes = (/** @type {string} */ folder) =>
-  parseRecord(contentOf(join(folder, RECORD))) ?? hashesWithoutRecord(folder);
+/** Returns the hashes of the files that earlier copies have written into a folder, also after a downgrade. */
+function recordedHashes(/** @type {string} */ folder) {
+  const hashes = hashesWithoutRecord(folder);
+  for (const [file, recorded] of Object.entries(parseRecord(contentOf(join(folder, RECORD))) ?? {})) {
+    hashes[file] = [...new Set([recorded, hashes[file] ?? []].flat())];
+  }
+  return hashes;
+}
 
 module.exports = { RECORD, formatRecord, hasHash, hashOf, parseRecord, recordedHashes };
