@@ -60,6 +60,15 @@ fn an_odd_name_runs_wherever_it_stands() {
 }
 
 #[test]
+fn a_declared_name_is_not_a_list_marker() {
+    for name in ["*", "1)", "1."] {
+        compiled(&format!(
+            "acceptors {name} B C\nP proposes x\nP prepare -> all, no reply\n{name} B promise -> P\nP accept -> all"
+        ));
+    }
+}
+
+#[test]
 fn anything_may_stand_between_quotation_marks() {
     try_all(scaled(3_000) as u32, 1, &odd_text(), |text| {
         let name = format!("n{text}");
@@ -144,6 +153,7 @@ fn a_warning_shows_what_was_typed_and_what_was_read() {
         ),
         ("learners K Jr.\ncrash Jr. K", "“Jr.” is read as “Jr”"),
         ("learners :80 :81\ncrash :80 :81", "“:80” is read as “80”"),
+        ("learners K L:\ncrash L", "“L:” is read as “L”"),
         ("learners dc1-2", "“dc1-2” is read as “dc1”, “dc2”"),
         ("learners 甲、乙和丙", "“乙和丙” is read as “乙”, “丙”"),
         (
@@ -176,6 +186,8 @@ fn ordinary_scripts_have_no_warnings() {
         "参与者A 参与者B",
         "张三、李和平、王五",
         "中国 埃及 法国",
+        "A1-A3, B1",
+        "C: D: E:",
         "1 2 3",
         "\"New York\" Rome",
         "A\nlearners L-1",
@@ -250,6 +262,11 @@ fn an_error_shows_a_line_that_works() {
         ("A sends prepare to C", "A prepare -> C"),
         ("b and c crashes", "B and C crashes"),
         ("B and C crash", "crash B and C"),
+        ("B proposes add x 1 #2", "B proposes \"add x 1 #2\""),
+        ("B proposes '90s", "B proposes \"'90s\""),
+        ("B proposes \"\"", "B proposes x"),
+        ("B proposes in round 3", "B proposes x"),
+        ("expect chosen = a", "expect chosen a"),
         ("A perpare -> C", "A prepare -> C"),
         ("A prepare C", "A prepare -> C"),
         ("crash c", "crash C"),
@@ -266,7 +283,6 @@ fn an_error_shows_a_line_that_works() {
         ("A B C (my voters)", "A B C # (my voters)"),
         ("Node 1, Node 2 and C", "\"Node 1\", \"Node 2\", C"),
         ("X + Y + Z", "X Y Z"),
-        ("X Y X Z", "X Y Z"),
         ("are A and B", "A and B"),
         ("A B note", "A B \"note\""),
     ] {

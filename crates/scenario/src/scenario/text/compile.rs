@@ -210,7 +210,8 @@ fn working_line(problem: &LineError, script: &Script, text: &str) -> Option<Repa
     if script.error.as_ref() == Some(problem) {
         repairs.extend(rewordings(&wrong.text, &script.setup));
     }
-    let works = |Repair { line, kind }: &Repair| {
+    // Returns whether a line that can happen is also true, as an expectation has to be.
+    let attempt = |line: &str| {
         let lines = typed_lines(text).map(|(at, typed)| if at == number { line } else { typed });
         let script = Script::read(&Vec::from_iter(lines).join("\n"));
         if script
@@ -219,15 +220,27 @@ fn working_line(problem: &LineError, script: &Script, text: &str) -> Option<Repa
             .chain(&script.warnings)
             .any(|remark| remark.line == number)
         {
-            return false;
+            return None;
         }
         let Compiled { error, missed, .. } = Compiled::of_script(&script, no_caption);
-        // A corrected expectation is what the author meant, even if it is false.
-        let is_missed =
-            *kind != RepairKind::Correction && missed.iter().any(|miss| miss.line == number);
-        error.is_none_or(|error| error.line > number) && !is_missed
+        let can_happen = error.is_none_or(|error| error.line > number);
+        can_happen.then(|| missed.iter().all(|miss| miss.line != number))
     };
-    repairs.into_iter().take(MAX_REPAIRS).find(works)
+    // A false expectation is more likely what the author meant than an example is.
+    let mut false_correction = None;
+    for repair in repairs.into_iter().take(MAX_REPAIRS) {
+        match attempt(&repair.line) {
+            Some(true) if repair.kind == RepairKind::Example => {
+                return false_correction.or(Some(repair));
+            }
+            Some(true) => return Some(repair),
+            Some(false) if repair.kind == RepairKind::Correction => {
+                _ = false_correction.get_or_insert(repair)
+            }
+            _ => {}
+        }
+    }
+    false_correction
 }
 
 fn no_caption(_: &Action, _: &Performance, _: &Rehearsal) -> String {

@@ -52,7 +52,7 @@ pub(super) struct Line {
     /// The number, from 1.
     pub number: usize,
     pub text: String,
-    /// The list marker that stood directly before the text, and so may be a part of its first word.
+    /// The last list marker before the text, with any space after it. It may be a name, or a part of one.
     pub marker: String,
 }
 
@@ -65,14 +65,18 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = Line> {
         while let Some(rest) = after_marker(text) {
             text = rest;
         }
-        let marker = line[..line.len() - text.len()]
+        let markers = &line[..line.len() - text.len()];
+        let last = markers
+            .trim_end()
             .rsplit(char::is_whitespace)
-            .next();
+            .next()
+            .unwrap_or_default();
+        let marker = &markers[markers.trim_end().len() - last.len()..];
         let is_skipped = text.is_empty() || is_comment(text) || is_wrapper(text);
         (!is_skipped).then(|| Line {
             number,
             text: text.into(),
-            marker: marker.unwrap_or_default().into(),
+            marker: marker.into(),
         })
     })
 }

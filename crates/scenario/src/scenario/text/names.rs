@@ -87,7 +87,8 @@ impl Scope<'_> {
         Ok(names_of(&self.items(words, false)?))
     }
 
-    /// Reads a list of names and ranges. Only a declaration keeps a colon at the end of a name.
+    /// Reads a list of names and ranges. Only a declaration keeps a colon at the end of a name, unless that is the
+    /// line's only one and ends it.
     pub fn items<'a>(&self, words: &'a [Word], is_declaration: bool) -> Checked<Vec<Item<'a>>> {
         let (mut items, mut names, mut rest) = (Vec::<Item>::new(), Vec::new(), words);
         let mut follows_conjunction = false;
@@ -96,7 +97,9 @@ impl Scope<'_> {
                 (rest, follows_conjunction) = (after, true);
                 continue;
             }
-            let text = if is_declaration && word.typed.ends_with(COLONS) {
+            let has_colon = |word: &Word| word.typed.ends_with(COLONS);
+            let keeps_colon = is_declaration && words[..words.len() - 1].iter().any(has_colon);
+            let text = if keeps_colon && has_colon(word) {
                 &word.typed
             } else {
                 &word.text

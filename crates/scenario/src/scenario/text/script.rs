@@ -1,7 +1,5 @@
 //! Reads a whole text script, and derives its cluster from its settings and proposals.
 
-use std::collections::BTreeMap;
-
 use crate::base::{ProcessId, Roles, t};
 use crate::scenario::limits;
 use crate::simulation::{ProcessSpec, Setup, is_name};
@@ -40,7 +38,6 @@ impl Script {
             .and_then(|()| script.read_lines(text))
             .err();
         script.check_names();
-        script.warn_of_repeated_commands();
         script
     }
 
@@ -82,6 +79,9 @@ impl Script {
         let mut remarks = Remarks::default();
         let statement = parse(line, scope, &mut remarks)?;
         self.add(&statement)?;
+        if self.setup.protocol.has_log() {
+            remarks.warnings.extend(self.repeated_command(&statement));
+        }
         let line = line.number;
         self.statements.push((line, statement));
         self.spellings.extend(remarks.spellings);
@@ -109,31 +109,16 @@ impl Script {
         }
     }
 
-    /// Warns of each command that an earlier line has proposed, because servers identify a command by its text.
-    fn warn_of_repeated_commands(&mut self) {
-        if !self.setup.protocol.has_log() {
-            return;
-        }
-        let mut first_lines = BTreeMap::new();
-        for &(line, ref statement) in &self.statements {
-            let Statement::Action(Action::Start {
-                value: Some(command),
-                ..
-            }) = statement
-            else {
-                continue;
-            };
-            let earlier = *first_lines.entry(command).or_insert(line);
-            if earlier < line {
-                let why = t!(
-                    "{command} repeats the command of line {earlier}, so the servers treat it as a retry. To issue it again, add a suffix, as in {renamed}.",
-                    command = shown(command),
-                    renamed = quoted(&format!("{command} #2"))
-                );
-                self.warnings.push(LineError { line, why });
-            }
-        }
-        self.warnings.sort_by_key(|warning| warning.line);
+    /// Warns of a command that an earlier line has proposed, because servers identify a command by its text.
+    fn repeated_command(&self, statement: &Statement) -> Option<String> {
+        let command = statement.proposal()?;
+        let mut statements = self.statements.iter();
+        let (earlier, _) = statements.find(|(_, other)| other.proposal() == Some(command))?;
+        Some(t!(
+            "{command} repeats the command of line {earlier}, so the servers treat it as a retry. To issue it again, add a suffix, as in {renamed}.",
+            command = shown(command),
+            renamed = quoted(&format!("{command} #2"))
+        ))
     }
 
     fn add(&mut self, statement: &Statement) -> Checked<()> {

@@ -34,6 +34,14 @@ pub(super) enum Statement {
 }
 
 impl Statement {
+    /// Returns the value that the statement proposes.
+    pub fn proposal(&self) -> Option<&str> {
+        match self {
+            Self::Action(Action::Start { value, .. }) => value.as_deref(),
+            _ => None,
+        }
+    }
+
     /// Returns the processes that the statement refers to.
     pub fn names(&self) -> Vec<&String> {
         match self {

@@ -115,10 +115,7 @@ pub(super) fn parse(line: &Line, scope: Scope, remarks: &mut Remarks) -> Checked
             .ok_or(t!("write one language tag, as in “lang: zh”."))?,
         "partition" if !has_verb() => Statement::Action(partition(&words(Form::Sides)?, scope)?),
         _ => {
-            let mut words = split(&line.text, Form::Action)?;
-            if let Some(first) = words.first_mut() {
-                first.add_prefix(&line.marker);
-            }
+            let words = action_words(line, scope)?;
             let advice = || {
                 let words = split(&line.text, Form::Action).ok()?;
                 left_out(&words, &|word| scope.setup.id_of(word).is_some())
@@ -126,6 +123,19 @@ pub(super) fn parse(line: &Line, scope: Scope, remarks: &mut Remarks) -> Checked
             Statement::Action(action(words, scope, remarks).map_err(|why| advice().unwrap_or(why))?)
         }
     })
+}
+
+/// Splits a line that has no keyword. Its list marker is a word too if a process has that name.
+fn action_words(line: &Line, scope: Scope) -> Checked<Vec<Word>> {
+    let is_spaced = line.marker.ends_with(char::is_whitespace);
+    if is_spaced && scope.setup.id_of(line.marker.trim_end()).is_some() {
+        return split(&format!("{}{}", line.marker, line.text), Form::Action);
+    }
+    let mut words = split(&line.text, Form::Action)?;
+    if !is_spaced && let Some(first) = words.first_mut() {
+        first.add_prefix(&line.marker);
+    }
+    Ok(words)
 }
 
 fn view(line: &str) -> Checked<View> {

@@ -6,7 +6,7 @@ use crate::base::{Roles, t};
 use super::advice::shown;
 use super::names::{Item, Reading, conjuncts, names_of};
 use super::range::range_in;
-use super::words::{Word, quoted};
+use super::words::{COLONS, Word, quoted};
 
 /// Words that suggest a sentence or a count rather than a list.
 const PROSE: &str = "are is the of or to with plus named called include only etc respectively each total und et 그리고 및 \
@@ -83,7 +83,9 @@ fn change(item: &Item, is_alone: bool) -> Option<String> {
                 .is_some_and(|last| word.text.ends_with(last));
             word.text.contains("..")
                 || word.text.contains('…')
-                || is_alone && is_spelled_out && item.names.len() > 2
+                || (is_alone || word.text.ends_with(char::is_numeric))
+                    && is_spelled_out
+                    && item.names.len() > 2
         }
         Reading::New | Reading::Joined => false,
     };
@@ -166,6 +168,7 @@ fn is_list(name: &str, others: &[&str]) -> bool {
     let is_range = |name: &str| range_in(name, true).is_some();
     name.chars().any(is_own_sign)
         || name.chars().all(is_sign)
+        || name.ends_with(COLONS) && !others.iter().any(|other| other.ends_with(COLONS))
         || conjuncts(name).is_some_and(are_like_others)
         || is_range(name)
             && others

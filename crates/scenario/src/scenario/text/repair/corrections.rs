@@ -20,7 +20,7 @@ pub(super) fn corrections(words: &[&str], is_declaration: bool, setup: &Setup) -
     lines.extend((1..words.len()).filter_map(|at| edited(words, at)));
     if is_declaration {
         lines.extend(with_whole_names(words));
-        lines.push(without_repeats(words));
+        lines.push(without_signs(words));
     } else {
         lines.extend(with_whole_subject(words));
     }
@@ -38,7 +38,20 @@ fn as_one_word(words: &[&str]) -> String {
     if words.len() == 1 && text.chars().all(char::is_alphanumeric) && !is_reserved(&text) {
         return text;
     }
-    quoted(text.trim_matches(QUOTATION_MARKS).trim())
+    requoted(&text)
+}
+
+/// Quotes a text in place of the marks around it. A single apostrophe is a part of the text.
+fn requoted(text: &str) -> String {
+    let paired = text
+        .strip_prefix(QUOTATION_MARKS)
+        .and_then(|rest| rest.strip_suffix(QUOTATION_MARKS));
+    quoted(
+        paired
+            .or(text.strip_prefix(['"', '“']))
+            .unwrap_or(text)
+            .trim(),
+    )
 }
 
 /// Replaces a mistyped word, or else all of them, with the keyword or name that it resembles.
@@ -76,7 +89,9 @@ fn respelled(words: &[&str], setup: &Setup) -> Vec<String> {
 fn with_whole_value(words: &[&str]) -> Option<String> {
     let starts_value = |word: &&str| is_among(word, &["proposes", "propose", "chosen", "voted"]);
     let (subject, rest) = words.split_at(1 + words.iter().position(starts_value)?);
-    let length = (1..rest.len()).find(|&at| is_comment(rest[at]));
+    // A suffix such as `#2` belongs to a command.
+    let is_suffix = |word: &str| word.trim_start_matches('#').parse::<u32>().is_ok();
+    let length = (1..rest.len()).find(|&at| is_comment(rest[at]) && !is_suffix(rest[at]));
     let (mut value, comment) = rest.split_at(length.unwrap_or(rest.len()));
     let mut round = Vec::new();
     if let [before @ .., noun, ballot] = value
@@ -104,16 +119,19 @@ fn with_whole_value(words: &[&str]) -> Option<String> {
     )
 }
 
-/// Drops “are”, turns an aside into a comment, adds a missing arrow, or moves a keyword to the front.
+/// Drops “are” or “=”, turns an aside into a comment, adds a missing arrow, or moves a keyword to the front.
 fn edited(words: &[&str], at: usize) -> Option<String> {
     let (before, word, after) = (&words[..at], words[at], &words[at + 1..]);
-    let edited = if is_among(word, &["are"]) {
+    let edited = if is_among(word, &["are", "="]) {
         [before, after].concat()
     } else if is_sign(word) && !word.contains(['.', '…']) {
         [before, &["#"], after].concat()
     } else if BRACKETS.iter().any(|&(open, _)| word.starts_with(open)) {
         [before, &["#", word], after].concat()
-    } else if is_among(word, &VERBS) && !words.contains(&ARROW) {
+    } else if is_among(word, &VERBS)
+        && !is_among(word, &["proposes", "propose"])
+        && !words.contains(&ARROW)
+    {
         [before, &[word, ARROW], after].concat()
     } else if is_among(word, &["crash", "restart"]) {
         [&[word], before, after].concat()
@@ -137,15 +155,11 @@ fn with_whole_names(words: &[&str]) -> Option<String> {
     (names.len() > 1).then(|| format!("{} {}", words[0], names.join(", ")))
 }
 
-/// Lists each name once, and drops the signs between them.
-fn without_repeats(words: &[&str]) -> String {
-    let mut kept = Vec::new();
-    for word in words.iter().map(|word| word.trim_end_matches(COMMAS)) {
-        if word.contains(char::is_alphanumeric) && !kept.contains(&word) {
-            kept.push(word);
-        }
-    }
-    kept.join(" ")
+/// Drops the signs between the names of a declaration.
+fn without_signs(words: &[&str]) -> String {
+    let mut names = words.to_vec();
+    names.retain(|word| word.contains(char::is_alphanumeric));
+    names.join(" ")
 }
 
 /// Makes one name of the words before “proposes”.
@@ -167,6 +181,6 @@ fn with_quoted_word(words: &[&str], at: usize) -> Option<String> {
         || name == "are"
         || name.starts_with(QUOTATION_MARKS)
         || name.contains(COMMAS);
-    let quoted = quoted(name.trim_matches(QUOTATION_MARKS));
+    let quoted = requoted(name);
     is_odd.then(|| replaced(words, at, &words[at].replacen(name, &quoted, 1)))
 }

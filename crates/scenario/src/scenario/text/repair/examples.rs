@@ -1,10 +1,11 @@
 //! Writes examples of the kind of line that a wrong one starts to be.
 
+use crate::base::is_blank;
 use crate::simulation::Setup;
 
 use super::super::advice::nearest_first;
 use super::super::names::quote_name;
-use super::super::words::{Form, VERBS, head, quote, split};
+use super::super::words::{Form, VERBS, head, is_reserved, quote, split};
 
 /// Returns lines with the same keyword or verb, for the script's own processes.
 pub(super) fn examples(line: &str, setup: &Setup) -> Vec<String> {
@@ -56,22 +57,27 @@ fn actions(line: &str, names: &[String]) -> Vec<String> {
     };
     let verb = &*words[at].key;
     let mut named = Vec::from_iter(words.iter().map(|word| quote_name(&word.text)));
+    // The first word may be a proposer that joins in this line.
+    let subject = (at == 1).then(|| named.remove(0));
     named.retain(|name| names.contains(name));
-    let (subject, receivers) = named.split_at(named.len().min(1));
+    let subject = subject.or_else(|| (!named.is_empty()).then(|| named.remove(0)));
     let has = |key: &str| words.iter().any(|word| word.key == key);
     let object = match verb {
-        "proposes" | "propose" => words
-            .get(at + 1)
-            .map_or("x".into(), |value| quote(&value.text)),
+        "proposes" | "propose" => match words.get(at + 1) {
+            Some(value) if !is_blank(&value.text) && !is_reserved(&value.key) => quote(&value.text),
+            _ => "x".into(),
+        },
         "retries" | "retry" | "crashes" | "restarts" => String::new(),
-        _ if has("all") || receivers.is_empty() => "-> all".into(),
+        _ if has("all") || named.is_empty() => "-> all".into(),
         _ => {
-            let is_lost = has("lost") && !has("reply") || has("drop");
-            format!(
-                "-> {}{}",
-                receivers.join(" "),
-                if is_lost { " lost" } else { "" }
-            )
+            let fault = if has("twice") {
+                " twice"
+            } else if has("lost") && !has("reply") || has("drop") {
+                " lost"
+            } else {
+                ""
+            };
+            format!("-> {}{fault}", named.join(" "))
         }
     };
     // Proposers are usually declared last.
