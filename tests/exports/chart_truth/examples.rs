@@ -28,6 +28,7 @@ fn a_message_leaves_above_its_senders_crash() {
         +     |     |     |  P proposes x
         o----->----->----->  Prepare(1.P)
         |     |     +     |  B sends Promise(1.P), no vote
+        ? - - - - - - - - o  Promise(1.P), no vote (not yet arrived)
         |     |     X     |  B crashes
         |     |     :     X  C crashes
         < - - o     :     :  Promise(1.P), no vote
@@ -37,7 +38,8 @@ fn a_message_leaves_above_its_senders_crash() {
         :~---->     :     :  Accept(1.P, x) (sent before the crash)
         x - - o     :     :  Accepted(1.P, x) (lost)
         x lost
-        3 messages to crashed processes are not drawn.
+        ? not yet arrived
+        2 messages to crashed processes are not drawn.
         Nothing is chosen yet
     "#]]
     .assert_eq(&text(&run, View::Sequence));
@@ -210,4 +212,36 @@ fn a_rejected_command_stays_in_flight_and_the_last_log_is_named() {
     let texts = log(&source);
     let (_, end) = texts.split_once("At the end").unwrap();
     assert!(end.contains("b|in flight"), "{texts}");
+}
+
+#[test]
+fn lanes_show_a_start_at_its_note_and_mark_an_overtaken_request() {
+    let start = "acceptors A B C\nP proposes x\n";
+    let noted = script(&format!(
+        "{start}P prepare -> A B\nQ proposes y\nnote: Q starts.\nQ prepare -> B C"
+    ));
+    assert!(text(&noted, View::Lanes).contains("Q proposes y [1]"));
+    let overtaken = script(&format!(
+        "{start}Q proposes y\nQ prepare -> A\nP prepare -> A"
+    ));
+    assert!(text(&overtaken, View::Lanes).contains("Q proposes y  P proposes x (late)"));
+}
+
+#[test]
+fn a_later_crash_does_not_hide_the_messages_to_a_process() {
+    let run = script(
+        "acceptors A B C\nP proposes x\nP prepare -> all\nP accept -> A B, no reply\ncrash P",
+    );
+    assert!(text(&run, View::Sequence).contains("Accepted(1.P, x) (not yet arrived)"));
+}
+
+#[test]
+fn no_command_is_in_flight_in_a_chosen_slot() {
+    let texts = log(&format!(
+        "{LEADER}A proposes b\nC proposes c\nC prepare -> B C\nC accept -> B C, no reply"
+    ));
+    assert!(
+        !texts.contains("in flight") && texts.contains("not yet arrived: b in slot 2"),
+        "{texts}"
+    );
 }

@@ -287,7 +287,9 @@ fn write_in_flight(table: &mut Table, receiver: ProcessId, slot: usize, text: St
             });
         }
     }
-    let column = table.columns.iter().position(|column| column.key == slot);
+    // In a chosen slot, another command would look like a candidate.
+    let is_open = |column: &Column| column.key == slot && column.tone != Tone::Chosen;
+    let column = table.columns.iter().position(is_open);
     let row = table
         .rows
         .iter_mut()

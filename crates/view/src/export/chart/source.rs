@@ -85,14 +85,14 @@ impl<'a, P: Described> Source<'a, P> {
         repetition(&self.names, &self.events[..index], envelope)
     }
 
-    /// Returns whether a process is running at the start of the diagram.
-    pub fn starts_up(&self, id: ProcessId) -> bool {
+    /// Returns whether a process is running after this many events.
+    pub fn is_up(&self, id: ProcessId, events: usize) -> bool {
         let switch = |event: &Event<P>| match event.fact {
             Fact::Crashed { process, .. } if process == id => Some(false),
             Fact::Restarted { process, .. } if process == id => Some(true),
             _ => None,
         };
-        self.events[..self.start].iter().rev().find_map(switch) != Some(false)
+        self.events[..events].iter().rev().find_map(switch) != Some(false)
     }
 
     pub fn name(&self, id: ProcessId) -> String {

@@ -93,7 +93,7 @@ impl Lanes {
                 lanes: Vec::from_iter(
                     acceptors
                         .iter()
-                        .map(|&id| (source.name(id), source.starts_up(id))),
+                        .map(|&id| (source.name(id), source.is_up(id, source.start))),
                 ),
                 ..Lanes::default()
             },

@@ -37,7 +37,7 @@ pub struct Sequence {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Omission {
     Background(Background),
-    /// It has not arrived, and its receiver is down.
+    /// It has not arrived, and its receiver was down when it was sent, and still is.
     ToCrashed,
     /// It has not arrived, and neither have too many others.
     Waiting,
@@ -145,7 +145,7 @@ impl Sequence {
             } else {
                 INK
             },
-            is_up: source.starts_up(id),
+            is_up: source.is_up(id, source.start),
         };
         Self {
             lifelines: ids.map(lifeline).collect(),

@@ -4,6 +4,7 @@ use crate::base::{Ballot, t};
 use crate::export::chart::block::{Look, RED};
 use crate::export::chart::source::has_cause;
 use crate::export::delivery::is_fresh_start;
+use crate::protocol::HasKind as _;
 use crate::simulation::{Envelope, Event, Fact, LossReason};
 use crate::view::description::Described;
 
@@ -16,7 +17,7 @@ fn request_in<P: Described>(envelope: &Envelope<P::Message>) -> Request {
 
 impl<P: Described> Builder<'_, P> {
     /// Opens a column where a request is sent, if no acceptor gets it before its sender crashes or starts another
-    /// ballot, or before the run ends.
+    /// ballot, or before the run ends. So does a Prepare that is still on its way at a note.
     pub(super) fn add_if_delayed(&mut self, index: usize, envelope: &Envelope<P::Message>) {
         let (source, request) = (self.source, request_in::<P>(envelope));
         let is_reply = P::style_of(source.setup, envelope).is_answer;
@@ -33,7 +34,14 @@ impl<P: Described> Builder<'_, P> {
         let later = source.events[index..].iter();
         let mut meanwhile =
             later.take_while(|event| !is_fresh_start(&source.names, event, envelope.from));
-        if !meanwhile.any(is_its_end) {
+        let end = meanwhile.position(is_its_end).map(|later| index + later);
+        let has_note = |end| {
+            source
+                .notes
+                .iter()
+                .any(|&(events, _)| index < events && events <= end)
+        };
+        if end.is_none_or(|end| envelope.message.kind().is_first_phase() && has_note(end)) {
             self.open_request(index + 1, request);
         }
     }
@@ -77,6 +85,21 @@ impl<P: Described> Builder<'_, P> {
         column.unwrap_or_else(|| self.open_request(events, request))
     }
 
+    /// Returns whether a request that was first sent after this one already has a column.
+    fn is_overtaken(&self, request: Request) -> bool {
+        let first_sent = |request: Request| {
+            let mut events = self.source.events.iter();
+            events.position(|event| matches!(&event.fact, Fact::Sent(envelope) if request_in::<P>(envelope) == request))
+        };
+        let own = first_sent(request);
+        own.is_some()
+            && self
+                .requests
+                .iter()
+                .flatten()
+                .any(|&other| first_sent(other) > own)
+    }
+
     fn open_request(&mut self, events: usize, request: Request) -> usize {
         let (source, (proposer, ballot, value)) = (self.source, request);
         let attempt = self.attempt(proposer, ballot);
@@ -92,6 +115,11 @@ impl<P: Described> Builder<'_, P> {
             (Some(_), true) => t!("{name}’s Accept, later"),
             (None, _) => t!("{name}’s Prepare, later"),
         });
+        let heading = if !is_continued && self.is_overtaken(request) {
+            format!("{heading} ({})", t!("late"))
+        } else {
+            heading
+        };
         let column = self.open(
             events,
             Some((heading, source.color(proposer))),

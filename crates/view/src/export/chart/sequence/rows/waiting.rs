@@ -23,10 +23,9 @@ impl<'a, P: Described> Builder<'a, P> {
             let Some(message) = self.describe(source.events.len(), envelope) else {
                 continue;
             };
-            if !cluster
-                .process(envelope.to)
-                .is_some_and(|process| process.up)
-            {
+            let sent = self.departure(envelope.id).event;
+            let is_down = |events| !source.is_up(envelope.to, events);
+            if is_down(sent) && is_down(source.events.len()) {
                 self.sequence.omit(Omission::ToCrashed);
             } else if P::is_drawn(cluster, envelope) {
                 self.add_where_sent(envelope, message);
