@@ -18,7 +18,7 @@ use crate::base::{mark, t};
 use crate::scenario::text::{LineError, is_wrapper};
 use crate::scenario::{EventNote, Narration};
 
-/// The most warnings that are listed at once. The lines of all are underlined.
+/// The most warnings that are listed at once. The lines of all are marked.
 const MAX_WARNINGS: usize = 3;
 /// An example of each kind of line, with its meaning.
 const REFERENCE: [(&str, &str); 21] = [
