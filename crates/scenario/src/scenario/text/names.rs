@@ -92,13 +92,13 @@ impl Scope<'_> {
     pub fn items<'a>(&self, words: &'a [Word], is_declaration: bool) -> Checked<Vec<Item<'a>>> {
         let (mut items, mut names, mut rest) = (Vec::<Item>::new(), Vec::new(), words);
         let mut follows_conjunction = false;
+        let has_colon = |word: &Word| word.typed.ends_with(COLONS);
+        let keeps_colon = is_declaration && words.iter().rev().skip(1).any(has_colon);
         while let [word, after @ ..] = rest {
             if CONJUNCTIONS.contains(&&*word.key) && self.known(word).is_none() {
                 (rest, follows_conjunction) = (after, true);
                 continue;
             }
-            let has_colon = |word: &Word| word.typed.ends_with(COLONS);
-            let keeps_colon = is_declaration && words[..words.len() - 1].iter().any(has_colon);
             let text = if keeps_colon && has_colon(word) {
                 &word.typed
             } else {
