@@ -128,7 +128,8 @@ fn block_is_shown_until_there_is_a_picture_and_with_an_error() {
         let seen = "return [[...document.querySelectorAll('p, button, pre')].map(shown), all().map(one => one.offsetHeight > 0)]";
         let before = json!([[true, true, true, true], [false, false]]);
         assert_eq!(page.eval::<Value>(seen).await, before);
-        let error = "Line 2: “crsh” is not a keyword. Did you mean “crash”?";
+        let error =
+            "Line 2: “crsh” is not a keyword. Did you mean “crash”? This line would work: crash A";
         assert_eq!(outcomes(&page).await, ["x", error]);
         let after = json!([[true, false, false, true], [true, true]]);
         assert_eq!(page.eval::<Value>(seen).await, after);
