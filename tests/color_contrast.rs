@@ -1,4 +1,4 @@
-//! Checks the contrast of the colors in `www/style.css`, in the light and the dark scheme: at least 4.5:1 for text and
+//! Checks the contrast of the design tokens, in the light and the dark scheme: at least 4.5:1 for text and
 //! 3:1 for graphics (WCAG 2.2, 1.4.3 and 1.4.11). Accessibility tools check HTML text, but not text in drawings.
 
 use std::collections::BTreeMap;
@@ -7,9 +7,7 @@ use std::collections::BTreeMap;
 /// its name.
 fn colors() -> BTreeMap<String, [u32; 2]> {
     let mut found = BTreeMap::new();
-    // Skip the rule for a crashed process's box, which redefines some variables for its dark background.
-    let lines = include_str!("../www/style.css").lines();
-    for line in lines.filter(|line| !line.starts_with(".detailed.down")) {
+    for line in include_str!("../www/styles/tokens.css").lines() {
         // Each proposer has one of six hues, and the rule `.hue-N` defines the colors of hue N.
         let hue = line
             .strip_prefix(".hue-")
@@ -93,7 +91,7 @@ fn the_contrast_formula_gives_the_wcag_reference_values() {
 
 #[test]
 fn the_text_of_a_crashed_card_has_enough_contrast_with_its_slots() {
-    let css = include_str!("../www/style.css");
+    let css = include_str!("../www/styles/stage.css");
     let after = |text: &'static str, start: &str| text.split_once(start).unwrap().1;
     let color = |name: &str, scheme: usize| {
         let pair = after(

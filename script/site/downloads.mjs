@@ -15,7 +15,7 @@ import { join } from 'node:path';
 /** @type {Download} */
 export const FIRST_VISIT = {
   what: 'everything on a first visit',
-  files: /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/,
+  files: /^(index\.html|style-.+\.css|(rescue|offline|sw)\.js|icon\.svg)$/,
   budget: 50_000,
 };
 
@@ -23,7 +23,7 @@ export const FIRST_VISIT = {
 export const DOWNLOADS = [
   { what: 'the playground: WebAssembly', files: /^playground-[0-9a-f]+_bg\.wasm$/ },
   { what: 'its JavaScript bindings', files: /^playground-[0-9a-f]+\.js$/ },
-  { what: 'styles', files: /^(style|sandbox|log|front)-.+\.css$/ },
+  { what: 'styles', files: /^style-.+\.css$/ },
   {
     what: 'rescue.js, offline.js, sw.js, index.html, icon',
     files: /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/,
@@ -33,7 +33,7 @@ export const DOWNLOADS = [
   {
     what: 'a minimal embed, until ready',
     files:
-      /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/,
+      /^(index\.html|style-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/,
     budget: 760_000,
   },
   {
@@ -56,7 +56,7 @@ export const DOWNLOADS = [
   {
     what: 'the editor, until its first verdict',
     files:
-      /^(index\.html|(style|sandbox|log|front)-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/,
+      /^(index\.html|style-.+\.css|(rescue|offline)\.js|code\.(js|css)|code-worker\.js|(quickjs|playground_code_bg)\.wasm)$/,
     budget: 1_900_000,
   },
   { what: 'for a figure: figure.js', files: /^figure\.js$/, budget: 9_740 },

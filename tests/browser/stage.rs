@@ -56,7 +56,13 @@ async fn press(label: &str) {
 #[wasm_bindgen_test]
 async fn an_actor_protocol_plays_takes_faults_and_rewinds() {
     let style = document().create_element("style").unwrap();
-    style.set_text_content(Some(include_str!("../../www/style.css")));
+    style.set_text_content(Some(concat!(
+        include_str!("../../www/styles/tokens.css"),
+        include_str!("../../www/styles/base.css"),
+        include_str!("../../www/styles/widgets.css"),
+        include_str!("../../www/styles/stage.css"),
+        include_str!("../../www/styles/embed.css"),
+    )));
     all("head")[0].append_child(&style).unwrap();
     play(example::begin().unwrap());
     until("four cards", || {

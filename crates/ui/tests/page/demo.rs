@@ -52,7 +52,7 @@ fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
 fn the_first_crash_happens_in_the_state_that_the_animation_shows() {
     // The animation takes 10 seconds, so a percent is 100 ms.
     let [promised, voted] = ["promised", "voted"].map(|name| {
-        let (_, rest) = include_str!("../../../../www/front.css")
+        let (_, rest) = include_str!("../../../../www/styles/front.css")
             .split_once(&format!("@keyframes {name} {{ "))
             .unwrap();
         100 * rest.split_once('%').unwrap().0.parse::<u32>().unwrap()
