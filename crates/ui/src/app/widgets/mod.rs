@@ -1,7 +1,8 @@
-//! Reusable pieces of markup: buttons, dropdowns, menus, dialogs and cached drawings.
+//! Reusable pieces of markup: icons, buttons, dropdowns, menus, dialogs and cached drawings.
 
 pub mod buttons;
 pub mod choice;
 pub mod dialog;
 pub mod drawing;
+pub mod icon;
 pub mod menu;
