@@ -30,6 +30,7 @@
 
 mod browser;
 mod compare;
+mod dock;
 mod embed;
 mod import;
 mod lessons;
@@ -48,7 +49,6 @@ mod shell;
 mod stage;
 mod state;
 mod timeline;
-mod toolbar;
 mod widgets;
 
 #[cfg(not(feature = "programs"))]

@@ -57,24 +57,16 @@ pub struct InputParts {
 
 /// The header, and the dialogs that it opens.
 pub struct HeaderParts {
-    /// Draws the header that replaces the sandbox's, if the screen has one. It takes the buttons for the views, and the
-    /// theme that the URL requests.
-    pub lesson_header: LessonHeader,
+    /// Draws the header that replaces the sandbox's in a lesson. It takes the theme that the URL requests.
+    pub lesson_header: fn(&Page, &Dispatch, Option<&'static str>) -> Html,
     /// The name of the site, which leads to the front page.
     pub brand: fn(&Dispatch) -> Html,
     /// The dialog that lists what can be opened.
     pub library: Draw,
-    /// The switch between the protocols and the code editor.
-    pub protocols: Draw,
-    /// The badge that says whether the invariants hold.
-    pub badge: Draw,
-    /// The tab that the toolbar opens and the one that the menu opens, each with its label.
-    pub header_tabs: [(Tab, &'static str); 2],
-    /// The buttons that open the build's own panels. The flag says whether the model checker's is open, and the
-    /// callback toggles it.
-    pub panel_buttons: fn(&Page, &Dispatch, bool, Callback<MouseEvent>) -> Html,
-    /// The menu entries for the build's own tools.
-    pub more_tools: Draw,
+    /// The menu's link to the code editor.
+    pub edit_as_code: fn(&Page) -> Html,
+    /// The dialogs that are opened from the library.
+    pub more_dialogs: Draw,
     /// The accessible name of the Compare button.
     pub compare_label: &'static str,
     /// The part of Help that explains the protocol.
@@ -87,10 +79,10 @@ pub struct HeaderParts {
 pub struct StageParts {
     /// The class of a stage without a log.
     pub stage_class: &'static str,
-    /// The class that lays out a screen whose stage has no log.
-    pub screen_class: Option<&'static str>,
     /// The most messages that are drawn and listed. More DOM nodes would make the page too slow.
     pub max_drawn_messages: usize,
+    /// Creates a cluster at its start, if the build can do that at once.
+    pub new_cluster: fn(&Setup) -> Option<Cluster>,
     /// The stage of a replicated log.
     pub log_stage: fn(&Page, &ByAddress<Painter>, &Dispatch, &NodeRef) -> Html,
     /// The ballot table.
@@ -121,16 +113,24 @@ pub struct CardParts {
     pub message_meaning: fn(Kind) -> Html,
 }
 
-/// The side column.
+/// The panel, and the cards beside it.
 pub struct SideColumnParts {
-    /// Whether the open panels are saved for the next visit.
+    /// The panel's tabs.
+    pub tabs: &'static [Tab],
+    /// The class that puts the panel beside the stage in a wide window.
+    pub class: Option<&'static str>,
+    /// Whether the open tab is saved for the next visit.
     pub saves_panels: bool,
+    /// The switch between the protocols and the code editor.
+    pub protocols: Draw,
+    /// The Text tab.
+    pub text: Draw,
     /// The cards that come first in the side column. The callback starts the model checker.
     pub cards: fn(&Page, &Dispatch, &Callback<MouseEvent>) -> Html,
     /// The button at the end of a lesson that follows its suggestion.
     pub follow_suggestion: fn(&Page, &Dispatch) -> Option<Html>,
-    /// The model checker's panel. The flag starts a check at once, and the callback closes the panel.
-    pub checker: fn(&Page, &Dispatch, bool, Callback<()>) -> Html,
+    /// The Check tab. The flag starts a check at once.
+    pub checker: fn(&Page, &Dispatch, bool) -> Html,
     /// The Rules tab.
     pub rules: Draw,
     /// The settings for quorums.
@@ -164,8 +164,6 @@ pub struct SharingParts {
     /// Answers a request from `www/diagram.js` with the name and the value of a field.
     pub chart: fn(&Run, &JsValue) -> (&'static str, String),
 }
-
-type LessonHeader = fn(&Page, &Dispatch, &dyn Fn() -> Html, Option<&'static str>) -> Option<Html>;
 
 /// What the embed element's methods do, and what its events report.
 pub struct ElementApi {

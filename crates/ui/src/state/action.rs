@@ -151,6 +151,8 @@ pub enum ClusterAction {
     SetCustomQuorums(Option<u16>, Option<u16>, Uneven),
     /// Proposes the value typed on this process, together with those typed on other proposers.
     ProposeDraft(ProcessId),
+    /// Proposes only the value typed on this process.
+    ProposeAlone(ProcessId),
     /// Starts or stops injecting random faults.
     SetChaos(bool),
     /// Moves all processes to their default places.
@@ -321,19 +323,14 @@ pub enum ChallengeAction {
 /// An action that changes what is displayed, but not the session.
 #[derive(Clone, Debug)]
 pub enum ViewAction {
-    /// Opens the card of an item, or with `None` closes the card. While the partition tool is active, it instead adds a
-    /// process to one side of the partition, or removes it again.
+    /// Selects an item, or with `None` nothing. While a tool for faults is active, applies it to the item instead.
     Select(Option<StageItem>),
     /// Selects the pointer tool.
     SetTool(Tool),
-    /// Opens a tab of the details panel.
+    /// Opens the panel at a tab.
     ShowTab(Tab),
-    /// Opens or closes the details panel.
-    ShowDetails(bool),
-    /// Opens or closes the panel with the run as text.
-    ShowText(bool),
-    /// Opens or closes the space-time diagram.
-    ShowDiagram(bool),
+    /// Closes the panel.
+    ClosePanel,
     /// Opens or closes the ballot table.
     ShowBallots(bool),
     /// Brings the ballot table or the stage forward, where the two take turns.
@@ -389,6 +386,20 @@ impl Action {
             )
     }
 
+    /// Returns whether the user has turned to something other than picking the target of a fault.
+    pub(super) fn ends_tool(&self) -> bool {
+        matches!(
+            self,
+            Self::Time(TimeAction::Play | TimeAction::PlayThrough | TimeAction::Restart)
+                | Self::Cluster(ClusterAction::SetChaos(true) | ClusterAction::Experiment(_))
+                | Self::Screen(_)
+                | Self::Open(_)
+                | Self::Lesson(LessonAction::Next | LessonAction::Begin)
+                | Self::Challenge(ChallengeAction::Start(_))
+                | Self::Teach(TeachAction::Present(_))
+        )
+    }
+
     /// Returns whether the note that the user went to stays shown.
     pub(super) fn keeps_shown_note(&self) -> bool {
         // `keeps_notices` includes the clock's actions. They must keep the note, because such an action may have just
@@ -399,8 +410,7 @@ impl Action {
                 Self::View(
                     ViewAction::SetView(_)
                         | ViewAction::ShowTab(_)
-                        | ViewAction::ShowDetails(_)
-                        | ViewAction::ShowDiagram(_)
+                        | ViewAction::ClosePanel
                         | ViewAction::ShowBallots(_)
                         | ViewAction::TurnToBallots(_)
                 ) | Self::Notice(NoticeAction::Announce(_))

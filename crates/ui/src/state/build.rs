@@ -42,9 +42,6 @@ pub trait Build: Runs + Editing + Lessons + ManualDelivery + Comparing {
         false
     }
 
-    /// Hides what a narrow window cannot show together with the diagram.
-    fn make_room_for_diagram(&mut self) {}
-
     /// Returns whether there is something to show: a run, or the reason that there is none.
     fn is_loaded(&self) -> bool {
         true
@@ -158,9 +155,6 @@ pub trait Lessons {
     const HAS_QUIZ: bool;
     /// Whether the page has the lessons of the built-in protocols.
     const HAS_COURSE: bool;
-    /// Whether the event list takes the place of notes that an edit has made obsolete.
-    const EVENTS_REPLACE_NOTES: bool;
-
     /// Returns the notes that the user wrote on the shown run, without those that it came with.
     fn own_narration(&self) -> Option<Narration>;
 

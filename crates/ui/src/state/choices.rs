@@ -51,7 +51,11 @@ pub enum Tool {
     /// Drags processes, and pans the stage.
     #[default]
     Drag,
-    /// Draws a line that partitions the network.
+    /// Crashes the next process that is picked, or restarts it.
+    Crash,
+    /// Drops the next message that is picked.
+    Drop,
+    /// Partitions the network along a line, or between the picked processes and the rest.
     Partition,
 }
 
@@ -77,18 +81,47 @@ pub enum Dialog {
     Help,
 }
 
-/// A tab of the details panel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// What the panel shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     /// The event list.
-    #[default]
     Events,
-    /// The Rules tab: the pseudocode, the switches that break its rules, and the invariants.
-    Rules,
     /// The messages in flight.
     Messages,
     /// The state of every process, and the counters.
     State,
+    /// The ballot table.
+    Ballots,
+    /// A diagram of the run.
+    Diagram,
+    /// The switches that break rules, the pseudocode and the invariants.
+    Rules,
+    /// The run as a text script.
+    Text,
+    /// The model checker.
+    Check,
+    /// The settings for quorums, the network and timers.
+    Settings,
+}
+
+impl Tab {
+    /// The views that share the tab Events.
+    pub const LISTS: [Self; 4] = [Self::Events, Self::Messages, Self::State, Self::Ballots];
+
+    /// Returns the English name, under which the tab is also saved.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Events => mark!("Events"),
+            Self::Messages => mark!("Messages"),
+            Self::State => mark!("State"),
+            Self::Ballots => mark!("Ballots"),
+            Self::Diagram => mark!("Diagram"),
+            Self::Rules => mark!("Rules"),
+            Self::Text => mark!("Text"),
+            Self::Check => mark!("Check"),
+            Self::Settings => mark!("Settings"),
+        }
+    }
 }
 
 /// A screen, which decides what surrounds the stage.

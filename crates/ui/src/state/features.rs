@@ -87,19 +87,13 @@ pub struct StageState {
     pub view: View,
 }
 
-/// Which panels are open.
+/// What the panel shows, if it is open.
 #[derive(Clone, Default)]
 pub struct Panels {
-    /// The selected tab of the details panel.
-    pub tab: Tab,
-    /// Whether the details panel is open in the sandbox.
-    pub details: bool,
-    /// Whether the run is shown as text.
-    pub text: bool,
-    /// Whether the space-time diagram is open in the sandbox.
-    pub diagram: bool,
-    /// Whether the diagram is open in a lesson. It starts closed, whatever the sandbox shows.
-    pub(super) lesson_diagram: bool,
+    /// The open tab of the sandbox or an embed.
+    pub tab: Option<Tab>,
+    /// The open tab of a lesson, which starts without one, whatever the sandbox shows.
+    pub(super) lesson_tab: Option<Tab>,
     pub(super) turn: Option<Turn>,
 }
 

@@ -23,7 +23,9 @@ use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
 use super::playback::forecast::Forecast;
-use super::{Build, Dialog, DialogAction, Editing, ManualDelivery, Mode, Runs, Screen, Teaching};
+use super::{
+    Build, Dialog, DialogAction, Editing, ManualDelivery, Mode, Runs, Screen, Tab, Teaching,
+};
 
 /// Everything that the page shows.
 ///
@@ -256,12 +258,37 @@ impl Page {
         (self.session.borrow().run().id() == run).then_some(cycle)
     }
 
-    /// Returns whether the space-time diagram is open on this screen.
-    pub fn shows_diagram(&self) -> bool {
-        match self.screen {
-            Screen::Lesson if self.embed.is_none() => self.panels.lesson_diagram,
-            _ => self.panels.diagram,
+    /// Returns the open tab of this screen's panel.
+    pub fn tab(&self) -> Option<Tab> {
+        if self.is_lesson_screen() {
+            self.panels.lesson_tab
+        } else {
+            self.panels.tab
         }
+    }
+
+    pub(super) fn set_tab(&mut self, tab: Option<Tab>) {
+        if self.is_lesson_screen() {
+            self.panels.lesson_tab = tab;
+        } else {
+            self.panels.tab = tab;
+        }
+    }
+
+    /// Returns whether the full page shows a lesson, with fewer controls than the sandbox.
+    pub fn is_lesson_screen(&self) -> bool {
+        self.screen != Screen::Build && self.embed.is_none()
+    }
+
+    /// Returns a value that changes with every action of the user's, but not with the events of playback.
+    pub fn calm_revision(&self) -> (Option<u32>, u32, bool) {
+        let is_playing = self.time.mode.is_playing() && self.dialog.is_none();
+        let has_chaos = self.has_chaos(self.session.borrow().run());
+        (
+            (!is_playing).then_some(self.revision),
+            self.user_actions,
+            has_chaos,
+        )
     }
 
     /// Returns the forecast of the whole shown branch, for the time slider.

@@ -7,15 +7,15 @@
 
 use std::rc::Rc;
 
-use crate::base::{ProcessId, t};
+use crate::base::t;
 use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
 use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
 use super::{
-    Action, Build, ChallengeAction, ClusterAction, Editing, LessonAction, Lessons, Mode, Notice,
-    NoticeAction, Offer, OpenAction, Page, Runs, Screen, StageItem, TimeAction, Tool, ViewAction,
+    Action, Build, ChallengeAction, ClusterAction, Editing, LessonAction, Mode, Notice,
+    NoticeAction, Offer, OpenAction, Page, Runs, StageItem, TimeAction, Tool, ViewAction,
 };
 
 impl Page {
@@ -32,6 +32,7 @@ impl Page {
 
     /// Returns the page after a permitted action, with all of the bookkeeping.
     pub(super) fn apply(self: Rc<Self>, action: Action) -> Rc<Self> {
+        let action = self.with_tool(action);
         let mut page = Page::clone(&self);
         page.revision += 1;
         // Count the action as an edit unless it cannot change the session: a view action while paused, or queuing a
@@ -52,8 +53,6 @@ impl Page {
         // Identify the selected message first: after the action, its id may belong to another message.
         let subject = page.subject();
         page.prepare(&action);
-        let had_notes =
-            matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.shows_notes();
         // If catching up has just reached a note, Next is ignored below: it would skip a note that the user has not
         // seen.
         let arrived = self.time.mode == Mode::Playing && page.time.mode.is_still();
@@ -79,14 +78,9 @@ impl Page {
                 false,
             );
         }
-        // If an edit has made the notes obsolete, open the side panel with the event list in their place, so that the
-        // stage keeps its size.
-        page.panels.details |= had_notes && !page.shows_notes() && Self::EVENTS_REPLACE_NOTES;
         // The action may have removed the process or message of the open card.
         page.close_stale_card(subject);
-        if page.stage.selected.is_none() && page.stage.tool == Tool::Drag {
-            page.resume();
-        }
+        page.wait_for_choice();
         page.announce(before, &self.feedback.live_region, by_clock);
         page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
@@ -121,6 +115,10 @@ impl Page {
             Action::View(_) | Action::Notice(_) => self.feedback.describes_step,
             _ => false,
         };
+        if action.ends_tool() {
+            self.stage.tool = Tool::Drag;
+            self.stage.picked.clear();
+        }
         if !action.keeps_shown_note() {
             self.notes.shown = None;
         }
@@ -134,6 +132,7 @@ impl Page {
                 | Action::Cluster(
                     ClusterAction::Do(_)
                         | ClusterAction::ProposeDraft(_)
+                        | ClusterAction::ProposeAlone(_)
                         | ClusterAction::Replace(_)
                 )
         );
@@ -202,41 +201,16 @@ impl Page {
                 self.toggle_process(id)
             }
             ViewAction::Select(_) if self.is_demo() => {}
-            ViewAction::Select(Some(StageItem::Process(id)))
-                if self.stage.tool == Tool::Partition =>
-            {
-                self.pick(id)
-            }
-            ViewAction::Select(item) => {
-                match item {
-                    Some(_) if self.time.mode == Mode::Reading => self.time.mode = Mode::Paused,
-                    // Pause, or else the message would arrive before the user had chosen what to do with it.
-                    Some(StageItem::Message(_)) => self.hold_playback(),
-                    Some(_) if self.is_sandbox() => self.hold_playback(),
-                    _ => {}
-                }
-                self.stage.selected = item;
-            }
-            ViewAction::SetTool(tool) => {
-                if tool == Tool::Partition {
+            ViewAction::Select(item) => self.select(item),
+            ViewAction::SetTool(tool) => self.set_tool(tool),
+            ViewAction::ShowTab(tab) => {
+                self.set_tab(Some(tab));
+                // The selection's bar would cover a phone's panel.
+                if self.has_card() {
                     self.stage.selected = None;
-                    self.hold_playback();
                 }
-                self.stage.picked.clear();
-                self.stage.tool = tool;
             }
-            ViewAction::ShowTab(tab) => (self.panels.tab, self.panels.details) = (tab, true),
-            ViewAction::ShowText(open) => self.panels.text = open,
-            ViewAction::ShowDetails(open) => self.panels.details = open,
-            ViewAction::ShowDiagram(open)
-                if self.screen == Screen::Lesson && self.embed.is_none() =>
-            {
-                self.panels.lesson_diagram = open
-            }
-            ViewAction::ShowDiagram(open) => {
-                self.panels.diagram = open;
-                self.make_room_for_diagram();
-            }
+            ViewAction::ClosePanel => self.set_tab(None),
             ViewAction::ShowBallots(open) => {
                 self.show_ballots(open);
                 self.turn_to_ballots(open);
@@ -251,30 +225,6 @@ impl Page {
                 // Close the card if it would cover the replicated log's panel.
                 self.stage.selected = self.stage.selected.filter(|_| !self.profile().has_panel);
             }
-        }
-    }
-
-    /// Adds a process to one side of the partition that is being made, or removes it again.
-    fn pick(&mut self, id: ProcessId) {
-        match self.stage.picked.contains(&id) {
-            true => self.stage.picked.retain(|&other| other != id),
-            false => self.stage.picked.push(id),
-        }
-    }
-
-    /// Pauses while the user picks an action. In the sandbox, playback resumes afterward.
-    fn hold_playback(&mut self) {
-        if self.time.mode == Mode::Playing {
-            self.time.resumes =
-                self.is_sandbox() && self.notes.next_stop.take().is_none() && !self.is_manual();
-            self.pause();
-        }
-    }
-
-    /// Resumes playback, if it was only waiting for the user.
-    pub(super) fn resume(&mut self) {
-        if std::mem::take(&mut self.time.resumes) {
-            self.time.mode = Mode::Playing;
         }
     }
 

@@ -69,15 +69,15 @@ pub fn rendered() {
 pub fn enter_card() {
     after_rendering(Box::new(|| {
         if start_typing(VALUE_FIELD).is_none()
-            && let Some(button) = find::<HtmlElement>(".popover .actions button")
+            && let Some(button) = find::<HtmlElement>(".popover button")
         {
             let _ = button.focus();
         }
     }));
 }
 
-/// The value field in the card of the selected process.
-pub const VALUE_FIELD: &str = ".popover .propose input";
+/// The value field of the selected process.
+pub const VALUE_FIELD: &str = ".popover .propose input, .value-fields .selected input";
 
 /// Focuses a text field and selects its text, so that typing replaces it. Returns `None` if there is no such field.
 pub fn start_typing(selector: &str) -> Option<()> {

@@ -17,8 +17,7 @@ use yew::prelude::*;
 use crate::app::browser::focus::focus_next_button;
 use paxos_scenario::question::{Extension, outline};
 
-use crate::app::browser::dom::{find, reveal, scroll_to_top};
-use crate::app::browser::layout_effect::use_layout_effect;
+use crate::app::browser::dom::{reveal, scroll_to_top};
 use crate::app::state::{
     Action, ChallengeAction, Dispatch, OpenAction, Page, Screen, ScreenAction, ViewAction,
 };
@@ -35,8 +34,6 @@ pub struct CheckProps {
     pub dispatch: Dispatch,
     /// Whether the check starts as soon as the panel opens.
     pub begins: bool,
-    /// Closes the panel.
-    pub onclose: Callback<()>,
 }
 
 /// The model checker's panel.
@@ -45,9 +42,7 @@ pub fn Check(props: &CheckProps) -> Html {
     let CheckProps { page, dispatch, .. } = props;
     let bounds = use_state_eq(Bounds::default);
     let (search, begin, stop) = use_search(page, dispatch);
-    let title = use_node_ref();
     let says = use_verdict_in_view(&search);
-    use_focus(&title, page, dispatch);
     {
         let (begin, bounds) = (begin.clone(), (*bounds).clone());
         use_effect_with(props.begins, move |begins| {
@@ -74,7 +69,6 @@ pub fn Check(props: &CheckProps) -> Html {
             begin.emit(wider);
         })
     };
-    let onclose = props.onclose.reform(|_: MouseEvent| ());
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*search {
@@ -90,10 +84,7 @@ pub fn Check(props: &CheckProps) -> Html {
     };
     html! {
         <section class="checker" lang="en" aria-labelledby="check-title" data-check={status}>
-            <header>
-                <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
-                <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
-            </header>
+            <h2 id="check-title">{ "Check every schedule" }</h2>
             if matches!(*search, Status::Running(_)) {
                 <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
             } else {
@@ -123,6 +114,7 @@ fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
     Callback::from(move |open| {
         dispatch.dispatch(Action::Open(open));
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
+        dispatch.dispatch(Action::View(ViewAction::ClosePanel));
         focus_next_button();
         scroll_to_top(&[".side", ".middle"]);
     })
@@ -145,28 +137,6 @@ fn use_verdict_in_view(search: &Status) -> NodeRef {
         }
     });
     says
-}
-
-/// Moves the focus into the panel when it opens, and closes the selected item's popover, which could cover the panel on
-/// a phone.
-#[hook]
-fn use_focus(title: &NodeRef, page: &Page, dispatch: &Dispatch) {
-    let (has_card, dispatch) = (page.has_card(), dispatch.clone());
-    use_effect_with((), move |()| {
-        if has_card {
-            dispatch.dispatch(Action::View(ViewAction::Select(None)));
-        }
-    });
-    let title = title.clone();
-    let focus = move || {
-        if let Some(title) = title.cast::<web_sys::HtmlElement>() {
-            let _ = title.focus();
-        }
-        if let Some(button) = find(".checker > .primary") {
-            reveal(&button);
-        }
-    };
-    use_layout_effect(true, Box::new(focus));
 }
 
 /// Returns the status of the search, a callback that starts one with given bounds, and a callback that stops it.

@@ -24,7 +24,7 @@ use yew::{Reducible, html};
 
 use super::log_table::log_stage::log_stage;
 use super::parts::{self, ElementApi, HasParts, Parts};
-use super::state::{Action, Build, Page, Screen, Tab};
+use super::state::{Action, Build, Page, Tab};
 use crate::base::mark;
 use crate::view::ledger::Ledger;
 use tables::ballot_panel::BallotPanel;
@@ -51,25 +51,19 @@ impl HasParts for Page {
             intercepts_key: shell::front_page::intercepts_key,
         },
         header: parts::HeaderParts {
-            lesson_header: |page, dispatch, views, theme| {
-                (page.screen != Screen::Build)
-                    .then(|| shell::lesson_header::header(page, dispatch, views(), theme))
-            },
+            lesson_header: shell::lesson_header::header,
             brand: navigation::brand,
             library: lessons::library::library,
-            protocols: navigation::protocols,
-            badge: sandbox::rules::badge,
-            header_tabs: [(Tab::Rules, mark!("Rules")), (Tab::Events, mark!("Events"))],
-            panel_buttons: tools::panel_buttons,
-            more_tools: tools::more_tools,
+            edit_as_code: navigation::edit_as_code,
+            more_dialogs: |_, _| yew::Html::default(),
             compare_label: mark!("Compare: the same run with and without a rule"),
             explanation: shell::protocol_help::explanation,
             checks_help: shell::protocol_help::checks_help,
         },
         stage: parts::StageParts {
             stage_class: "card-stage",
-            screen_class: Some("stage-first"),
             max_drawn_messages: 2_000,
+            new_cluster: |setup| crate::simulation::Cluster::new(setup).ok(),
             log_stage: log_stage::<Ledger>,
             ballot_panel: |page, painter, dispatch| html! { <BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> },
             experiments: sandbox::experiments::experiments,
@@ -86,10 +80,21 @@ impl HasParts for Page {
             message_meaning: |kind| html! { <p class="nothing">{ sandbox::cards::meaning(kind) }</p> },
         },
         side: parts::SideColumnParts {
+            tabs: &[
+                Tab::Events,
+                Tab::Diagram,
+                Tab::Rules,
+                Tab::Text,
+                Tab::Check,
+                Tab::Settings,
+            ],
+            class: Some("has-column"),
             saves_panels: true,
+            protocols: navigation::protocols,
+            text: |page, dispatch| html! { <text_panel::TextPanel page={page.clone()} dispatch={dispatch.clone()} /> },
             cards: tools::cards,
             follow_suggestion: lessons::suggestion::follow_suggestion,
-            checker: tools::checker,
+            checker: |page, dispatch, begins| html! { <check::Check page={page.clone()} dispatch={dispatch.clone()} {begins} /> },
             rules: sandbox::rules::rules,
             quorums: sandbox::quorums::quorums,
         },

@@ -6,6 +6,7 @@ use crate::app::browser::dom::closest;
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::state::{Action, Dispatch, Editing, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
+use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::view::registry::{SANDBOXES, profile};
@@ -21,7 +22,7 @@ pub fn brand(dispatch: &Dispatch) -> Html {
 }
 
 /// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
-fn edit_as_code(page: &Page) -> Html {
+pub fn edit_as_code(page: &Page) -> Html {
     // The example follows every rule.
     let label = if page.scenario().setup.rules().is_empty() {
         t!("opens English" @ "Edit this as code")
@@ -35,10 +36,10 @@ fn edit_as_code(page: &Page) -> Html {
     let onclick = move |event: MouseEvent| {
         closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
     };
-    html! { <a {href} target="_blank" title={t!("Opens in a new tab")} {onclick}>{ label }</a> }
+    html! { <a {href} target="_blank" title={t!("Opens in a new tab")} {onclick}>{ icon(icondata_lu::LuCode) }{ label }</a> }
 }
 
-/// Draws the switch between the protocols' sandboxes and the code editor, and the link that takes the cluster there.
+/// Draws the switch between the protocols' sandboxes and the code editor.
 pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
     let choice = |protocol| {
         let name = profile(protocol).sandbox;
@@ -50,9 +51,6 @@ pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
     let last = tab_storage().and_then(|it| it.get_item(LAST_PROGRAM).ok()?);
     let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
-        <>
-            <div class="protocols" role="group" aria-label={t!("Protocol")}>{ for SANDBOXES.map(choice) }<a {href}>{ t!("opens English" @ "Your code") }</a></div>
-            { edit_as_code(page) }
-        </>
+        <div class="protocols segments" role="group" aria-label={t!("Protocol")}>{ for SANDBOXES.map(choice) }<a {href}>{ t!("opens English" @ "Your code") }</a></div>
     }
 }

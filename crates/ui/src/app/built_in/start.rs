@@ -19,9 +19,9 @@ use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::log_table::use_table_place;
-use crate::app::panels::panel::was_open;
-use crate::app::panels::tabs::TABS;
+use crate::app::panels::tabs::saved_tab;
 use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
+use crate::app::state::Tab;
 use crate::app::state::{Action, OpenAction, Page, Screen, has_tools};
 use crate::history::{Run, Session};
 use crate::view::address::{self, Wanted};
@@ -147,11 +147,10 @@ pub fn open(wanted: &Wanted) -> Page {
     page
 }
 
-/// Opens the panel with the tabs, and the space-time diagram, if the user left them open.
+/// Opens the tab that the user left open, or the text of a run that has one.
 fn restore_panels(page: &mut Page) {
-    if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
-        (page.panels.tab, page.panels.details) = (tab, true);
-    }
-    page.panels.diagram = was_open("Diagram");
-    page.panels.text = page.source().is_some();
+    page.panels.tab = match page.source() {
+        Some(_) => Some(Tab::Text),
+        None => saved_tab(),
+    };
 }

@@ -6,12 +6,11 @@ use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::app::browser::dom::find;
-use crate::app::browser::focus::focus_stage;
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::rich_text::with_space;
 use crate::app::session::share::{copy, here};
-use crate::app::state::{Action, Dialog, Dispatch, OpenAction, Page, ViewAction};
-use crate::app::widgets::buttons::{button, close_button, manual_link, press};
+use crate::app::state::{Action, Dialog, Dispatch, OpenAction, Page};
+use crate::app::widgets::buttons::{button, manual_link, press};
 use crate::app::widgets::dialog::open;
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
@@ -153,20 +152,15 @@ pub fn TextPanel(TextPanelProps { page, dispatch }: &TextPanelProps) -> Html {
         });
         Callback::from(move |_: MouseEvent| copy(&markdown(&text), report.clone()))
     };
-    let close = press(dispatch, Action::View(ViewAction::ShowText(false)), None).reform(|event| {
-        focus_stage();
-        event
-    });
     let playing = page.playing_line();
     use_effect_with(playing, |_| _ = reveal_playing_line());
     html! {
         <section class="script" aria-labelledby="script-title" tabindex="-1">
             <header>
-                <h2 id="script-title">{ t!("Text") }</h2>
+                <h2 id="script-title" class="unseen">{ t!("Text") }</h2>
                 <button type="button" disabled={text.is_empty()} onclick={oncopy}>{ t!("Copy as Markdown") }</button>
                 <button type="button" class="primary" disabled={text.is_empty() || problem.is_some()}
                     onclick={press(dispatch, open(Dialog::Share), None)}>{ t!("Publish") }</button>
-                { close_button(t!("Close the text").into(), close) }
             </header>
             { editor(page, dispatch, &text, playing, problem.map(|problem| problem.line), &compiled.warnings) }
             <p id="script-status" role="status" class={classes!(problem.map(|_| "wrong"))}>{ status }</p>

@@ -34,7 +34,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
         <header class="top lesson">
             { (PARTS.header.brand)(dispatch) }
             <p class="crumb"><b>{ t!("Compare") }</b><span>{ about }</span></p>
-            <Menu label={t!("More")} sign="⋯">
+            <Menu>
                 { button(dispatch, swap, None, t!("Swap sides").into(), None) }
                 if pair.is_none() { { choose_other(&session, side_by_side, dispatch) } }
                 { share(page, dispatch) }

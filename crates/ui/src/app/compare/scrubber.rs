@@ -7,7 +7,8 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use crate::app::state::{Action, Dispatch, Mode, Page, SideBySide, TimeAction};
-use crate::app::widgets::buttons::{press, shape_icon};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::icon::icon;
 use crate::base::i18n::sentences;
 use crate::base::t;
 use crate::compare::{Comparison, Side};
@@ -64,9 +65,9 @@ impl Scrubber<'_> {
             animator: animator.clone(),
             dispatch: self.dispatch.clone(),
         };
-        let (word, action, icon) = match plays {
-            true => (t!("Pause"), TimeAction::Pause, "M6 4v12M14 4v12"),
-            false => (t!("Play"), TimeAction::Play, "M6 4l10 6-10 6z"),
+        let (word, action, sign) = match plays {
+            true => (t!("Pause"), TimeAction::Pause, icondata_lu::LuPause),
+            false => (t!("Play"), TimeAction::Play, icondata_lu::LuPlay),
         };
         let (now, end) = (
             self.side_by_side.instant.get() as u64,
@@ -77,7 +78,7 @@ impl Scrubber<'_> {
         let onclick = press(self.dispatch, Action::Time(action), None);
         html! {
             <div class={classes!("scrubber", alone.then_some("alone"))} ref={area}>
-                <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ shape_icon(icon) }</button>
+                <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ icon(sign) }</button>
                 <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label={t!("Time in both runs")}
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
                     aria-valuetext={t!("{now} of {end}. {outcomes}", outcomes = says, end = self.side_by_side.comparison.moment(end))}

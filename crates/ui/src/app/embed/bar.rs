@@ -2,6 +2,7 @@
 //!
 //! A *note* is a text attached to a moment of a run. `Run::beats` lists the notes.
 
+use icondata_lu::{LuPause, LuPlay, LuRotateCcw, LuStepBack, LuStepForward};
 use yew::prelude::*;
 
 use crate::app::lessons::note::Ring;
@@ -9,15 +10,11 @@ use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};
-use crate::app::widgets::buttons::{press, shape_icon};
+use crate::app::widgets::buttons::{IconButton, press};
+use crate::app::widgets::icon::Icon;
 use crate::base::t;
 use crate::history::Run;
 use crate::view::acts::is_at_rest;
-
-/// The SVG path of the Back icon. `AGAIN` and `NEXT` are those of Replay and Next.
-const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
-const AGAIN: &str = "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9";
-const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
 /// Draws the controls. `has_notes` says whether Back and Next move between notes or between events.
 pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes: bool) -> Html {
@@ -36,10 +33,7 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
             { reading_ring(page, run) }
             { scrubber(page, dispatch, painter) }
             if page.is_changed_by_reader(run) {
-                <button type="button" class="again" aria-label={t!("Start over")} onclick={press(dispatch, Action::Time(TimeAction::Restart), None)}>
-                    <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d={AGAIN} /></svg>
-                    <span>{ t!("Start over") }</span>
-                </button>
+                { IconButton { class: "again", ..IconButton::new(LuRotateCcw, t!("Start over")) }.sending(dispatch, Action::Time(TimeAction::Restart)) }
             } else if has_notes && count > 1 {
                 { progress(page.current_or_next_note(run), count) }
             }
@@ -67,8 +61,8 @@ fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html
     let back = press(dispatch, Action::Lesson(LessonAction::Back), first);
     let next = press(dispatch, Action::Lesson(LessonAction::Next), last);
     (
-        sign(t!("Back"), BACK, first, back),
-        sign(t!("Next"), NEXT, last, next),
+        sign(t!("Back"), LuStepBack, first, back),
+        sign(t!("Next"), LuStepForward, last, next),
     )
 }
 
@@ -79,23 +73,23 @@ fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let back = press(dispatch, Action::Time(TimeAction::StepBack), first);
     let next = press(dispatch, Action::Time(TimeAction::Step), last);
     (
-        sign(t!("Step back"), BACK, first, back),
-        sign(t!("Step"), NEXT, last, next),
+        sign(t!("Step back"), LuStepBack, first, back),
+        sign(t!("Step"), LuStepForward, last, next),
     )
 }
 
-/// Draws an icon button with the SVG path `d`. If `off` gives a reason, the button is disabled.
+/// Draws an icon button. If `off` gives a reason, the button is disabled.
 fn sign(
     name: &'static str,
-    d: &'static str,
+    icon: Icon,
     off: Option<&'static str>,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    html! {
-        <button type="button" class="icon" aria-label={name} title={off.unwrap_or(name)} aria-disabled={off.is_some().to_string()} {onclick}>
-            { shape_icon(d) }
-        </button>
+    IconButton {
+        off,
+        ..IconButton::bare(icon, name)
     }
+    .draw(onclick)
 }
 
 /// Draws the button that plays, pauses or replays.
@@ -105,33 +99,24 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     // instead of offering Replay.
     let why_disabled = why_over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
-    let (word, onclick, d) = match page.time.mode {
-        mode if mode.is_playing() => (
-            t!("Pause"),
-            send(TimeAction::Pause, None),
-            "M6 4v12M14 4v12",
-        ),
+    let (word, onclick, icon) = match page.time.mode {
+        mode if mode.is_playing() => (t!("Pause"), send(TimeAction::Pause, None), LuPause),
         _ if why_over(run).is_some() && !start && page.teaching.asked.is_none() => {
             let dispatch = dispatch.clone();
             let again = Callback::from(move |_: MouseEvent| {
                 dispatch.dispatch(Action::Time(TimeAction::Restart));
                 dispatch.dispatch(Action::Time(TimeAction::Play));
             });
-            (t!("Replay"), again, AGAIN)
+            (t!("Replay"), again, LuRotateCcw)
         }
-        _ => (
-            t!("Play"),
-            send(TimeAction::Play, why_disabled),
-            "M6 4l10 6-10 6z",
-        ),
+        _ => (t!("Play"), send(TimeAction::Play, why_disabled), LuPlay),
     };
-    let class = if d == AGAIN { "icon line" } else { "icon" };
-    html! {
-        <button type="button" class="primary" aria-label={word} title={why_disabled} aria-disabled={why_disabled.is_some().to_string()} {onclick}>
-            <svg {class} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
-            <span>{ word }</span>
-        </button>
-    }
+    let button = IconButton {
+        class: "primary",
+        off: why_disabled,
+        ..IconButton::new(icon, word)
+    };
+    button.draw(onclick)
 }
 
 /// Draws a ring around the Next button that counts down the time for reading the current note.

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::app::dock::{dock, prompt::prompt};
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
@@ -13,10 +14,8 @@ use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
-use crate::app::sandbox::partition::partition_bar;
-use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
+use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction, violation};
 use crate::app::timeline::{chart, chosen_view};
-use crate::app::toolbar::tools::build_tools;
 use crate::app::widgets::buttons::press;
 use crate::base::t;
 use crate::view::address::Controls;
@@ -48,11 +47,13 @@ pub fn embedded(
         };
     }
     let full = has_tools() && kind == Controls::Full;
-    let toggle_diagram = press(
-        dispatch,
-        Action::View(ViewAction::ShowDiagram(!page.panels.diagram)),
-        None,
-    );
+    let has_diagram = page.tab() == Some(Tab::Diagram);
+    let toggle = if has_diagram {
+        ViewAction::ClosePanel
+    } else {
+        ViewAction::ShowTab(Tab::Diagram)
+    };
+    let toggle_diagram = press(dispatch, Action::View(toggle), None);
     // The tools of full controls need the cluster, so there the panel shows the view.
     let view = chosen_view(page.session.borrow().run()).filter(|view| view.is_diagram() && !full);
     let hidden = kind == Controls::None;
@@ -60,7 +61,7 @@ pub fn embedded(
     html! {
         <main class={embed_classes(kind)}>
             <h1 class="unseen">{ title }</h1>
-            if full { { build_tools(page, dispatch, svg) } }
+            if full { { dock(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
             if !hidden { { (PARTS.stage.banner)(page) } }
             if let Some(view) = view {
@@ -73,13 +74,13 @@ pub fn embedded(
             <div class={if hidden { "unseen" } else { "below" }}>
                 { caption_section(page, dispatch, full) }
                 { quiz_answers(page, dispatch, full) }
-                { partition_bar(page, dispatch) }
+                if full { { prompt(page, dispatch) } }
             </div>
             if full {
                 { controls(page, dispatch, painter) }
-                if page.panels.diagram { { timeline.clone() } }
+                if has_diagram { { timeline.clone() } }
                 <div class="onward">
-                    <button type="button" aria-expanded={page.panels.diagram.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
+                    <button type="button" aria-expanded={has_diagram.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
                     { open(Some(page)) }
                 </div>
             } else if !hidden {

@@ -5,11 +5,14 @@
 //! that was added to a run, by a user or automatically. The *sandbox* is the screen on which the user builds and
 //! controls a cluster. An *embed* is this page inside a frame of another site.
 
+use icondata_lu::{LuChevronLeft, LuPause, LuPlay, LuRotateCcw};
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
 use crate::app::rich_text::with_label;
+use crate::app::widgets::buttons::IconButton;
 use crate::app::widgets::buttons::{plain_button, press};
+use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
@@ -67,7 +70,7 @@ fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <button type="button" class="icon round previous" aria-label={t!("Back")} title={first.unwrap_or(t!("Previous note (P)"))}
             aria-disabled={first.is_some().to_string()} {onclick}>
-            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M12 4l-6 6 6 6" /></svg>
+            { icon(LuChevronLeft) }
         </button>
     }
 }
@@ -116,26 +119,25 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     // The last note may come after the last event, so offer Replay only once neither an event nor a note is left.
     let over = run.next_due().is_none() && page.note_after(run).is_none();
     let over = over && page.teaching.asked.is_none();
-    let (name, d, onclick) = if page.time.mode.is_playing() {
+    let (name, sign, onclick) = if page.time.mode.is_playing() {
         let pause = send(Action::Time(TimeAction::Pause));
-        (t!("Pause"), "M6 4v12M14 4v12", pause)
+        (t!("Pause"), LuPause, pause)
     } else if over {
         let dispatch = dispatch.clone();
         let again = Callback::from(move |_: MouseEvent| {
             dispatch.dispatch(Action::Time(TimeAction::Restart));
             dispatch.dispatch(Action::Lesson(LessonAction::Begin));
         });
-        (t!("Replay"), "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
+        (t!("Replay"), LuRotateCcw, again)
     } else {
         let play = send(Action::Time(TimeAction::Play));
-        (t!("Play"), "M6 4l10 6-10 6z", play)
+        (t!("Play"), LuPlay, play)
     };
-    let line = (over && !page.time.mode.is_playing()).then_some("line");
-    html! {
-        <button type="button" class="icon round" aria-label={name} title={name} {onclick}>
-            <svg class={classes!("icon", line)} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
-        </button>
-    }
+    let button = IconButton {
+        class: "icon round",
+        ..IconButton::new(sign, name)
+    };
+    button.draw(onclick)
 }
 
 /// Returns whether the lesson has reached its last note.

@@ -11,7 +11,7 @@ use crate::app::browser::dom::root;
 use crate::app::state::{
     Action, AskedQuestion, Dispatch, LessonAction, Page, QuestionPhase, TeachAction,
 };
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{IconButton, press};
 
 /// Returns the title and text that replace the caption: the question, or the explanation of its answer.
 pub fn question_caption(page: &Page) -> Option<(String, String)> {
@@ -94,11 +94,12 @@ pub fn continue_button(page: &Page, dispatch: &Dispatch) -> Option<Html> {
 /// Draws the switch for quiz mode.
 pub fn quiz_switch(page: &Page, dispatch: &Dispatch) -> Html {
     let is_on = page.is_quiz_on();
-    let onclick = press(dispatch, Action::Teach(TeachAction::SetQuiz(!is_on)), None);
-    html! {
-        <button type="button" aria-pressed={is_on.to_string()}
-            title={t!("Pause before each key event and ask me to predict it")} {onclick}>{ t!("Quiz me") }</button>
-    }
+    let button = IconButton {
+        hint: Some(t!("Pause before each key event and ask me to predict it").into()),
+        is_pressed: Some(is_on),
+        ..IconButton::new(icondata_lu::LuGraduationCap, t!("Quiz me"))
+    };
+    button.sending(dispatch, Action::Teach(TeachAction::SetQuiz(!is_on)))
 }
 
 /// Sets attributes on the root element that say whether a question is open, and whether presentation mode is on. During

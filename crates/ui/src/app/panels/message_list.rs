@@ -120,7 +120,7 @@ fn more(
         <>
             <button type="button" aria-label={t!("Actions for {message}", message = describe(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ t!("Actions") }</button>
             if open {
-                { message_actions(cluster, dispatch, envelope) }
+                <div class="actions">{ for message_actions(cluster, dispatch, envelope) }</div>
             }
         </>
     }

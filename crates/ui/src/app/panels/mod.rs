@@ -5,7 +5,6 @@ pub mod event_list;
 pub mod message_entries;
 pub mod message_list;
 pub mod network;
-pub mod panel;
 pub mod process_states;
 pub mod settings;
 pub mod spoken_messages;

@@ -1,36 +1,66 @@
-//! The settings panel: quorums, the network, timers, leases and membership changes.
+//! The settings panel: quorums, the network, timers, leases, membership changes, and the view of the stage.
 
 use yew::prelude::*;
 
 use super::network::network;
 use crate::app::parts::PARTS;
-use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, Timing};
-use crate::app::widgets::buttons::close_button;
+use crate::app::stage::{ZOOM_STEP, zoom};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, Timing, ViewAction};
+use crate::app::widgets::buttons::{button, press};
 use crate::app::widgets::choice::Choice;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::simulation::{Millis, Setup};
+use crate::view::frame::CLOSEST;
 use crate::view::profile::{Setting, Target};
 
 /// Draws the panel.
-pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Html {
+pub fn settings(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let setup = &run.scenario().setup;
-    let onclose = onclose.reform(|_: MouseEvent| ());
     html! {
-        <section class="card inspector settings" aria-labelledby="settings-title">
-            <header>
-                <h2 id="settings-title">{ t!("Settings") }</h2>
-                { close_button(t!("Close the settings").into(), onclose) }
-            </header>
+        <section class="settings" aria-label={t!("Settings")}>
+            { (PARTS.side.protocols)(page, dispatch) }
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
             { (PARTS.side.quorums)(run.cluster(), setup, dispatch) }
             <h3>{ t!("Network") }</h3>
             { network(page, run.cluster(), dispatch) }
+            <h3>{ t!("View") }</h3>
+            if page.offers_ballots() { { table_switch(page, dispatch) } }
+            { zoom_buttons(page, dispatch) }
         </section>
+    }
+}
+
+/// Draws the switch for the ballot table, which links and exports keep.
+fn table_switch(page: &Page, dispatch: &Dispatch) -> Html {
+    let is_on = page.shows_ballots();
+    let onclick = press(
+        dispatch,
+        Action::View(ViewAction::ShowBallots(!is_on)),
+        None,
+    );
+    html! {
+        <label class="row">
+            <span>{ t!("Ballot table with the cluster") }</span>
+            <input type="checkbox" class="toggle" role="switch" checked={is_on} {onclick} />
+        </label>
+    }
+}
+
+fn zoom_buttons(page: &Page, dispatch: &Dispatch) -> Html {
+    let reached = |scale: f64, why: &'static str| (page.stage.view.scale == scale).then_some(why);
+    let whole = reached(1.0, t!("everything is shown"));
+    let closest = reached(CLOSEST, t!("this is the maximum zoom"));
+    html! {
+        <div class="actions">
+            { button(dispatch, zoom(page, ZOOM_STEP), closest, t!("Zoom in").into(), None) }
+            { button(dispatch, zoom(page, 1.0 / ZOOM_STEP), whole, t!("Zoom out").into(), None) }
+            { button(dispatch, zoom(page, 0.01), whole, t!("Fit").into(), Some(t!("Fit: show everything").into())) }
+        </div>
     }
 }
 

@@ -1,4 +1,4 @@
-//! The tabs of the side panel named Details: Events, Rules, Messages and State.
+//! The panel and its tabs. It is a column in a wide window, and a sheet on a phone.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -6,97 +6,187 @@ use yew::prelude::*;
 use super::event_list::EventList;
 use super::message_list::in_flight;
 use super::process_states::process_states;
-use super::spoken_messages::spoken_messages;
-use crate::app::browser::dom::{find, reveal};
+use super::settings::settings;
+use crate::app::browser::dom::find;
+use crate::app::browser::focus::focus_stage;
+use crate::app::browser::identity::ByAddress;
+use crate::app::browser::storage::write;
 use crate::app::parts::PARTS;
+use crate::app::playback::painter::Painter;
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
-use crate::app::widgets::buttons::press;
+use crate::app::timeline::Timeline;
+use crate::app::widgets::buttons::{close_button, press};
+use crate::app::widgets::calm::calm;
 use crate::base::i18n::translate;
-use crate::base::{mark, t};
+use crate::base::t;
 
-/// All tabs, with their names.
-pub const TABS: [(Tab, &str); 4] = [
-    (Tab::Events, mark!("Events")),
-    (Tab::Rules, mark!("Rules")),
-    (Tab::Messages, mark!("Messages")),
-    (Tab::State, mark!("State")),
-];
+/// The storage key of the sandbox's open tab. Its value may have several names, separated by spaces.
+const SAVED: &str = "paxos-panels";
 
-/// Draws the tabs and the content of the selected one. `onshow` is called when the user clicks a tab.
-pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
-    let shown = TABS.iter().position(|&(tab, _)| tab == page.panels.tab);
-    let tab = |index: usize| {
-        let (tab, name) = TABS[index];
-        let onclick = {
-            let (dispatch, onshow) = (dispatch.clone(), onshow.clone());
-            Callback::from(move |_: MouseEvent| {
-                onshow.emit(());
-                // Do not scroll while a process's popover is open, because that would move the tabs behind it.
-                if find::<HtmlElement>(".popover").is_none() {
-                    reveal_tabs();
-                }
-                dispatch.dispatch(Action::View(ViewAction::ShowTab(tab)));
-            })
-        };
-        let onkeydown = {
-            let dispatch = dispatch.clone();
-            Callback::from(move |event: KeyboardEvent| {
-                let count = TABS.len();
-                let to = match event.key().as_str() {
-                    "ArrowRight" => (index + 1) % count,
-                    "ArrowLeft" => (index + count - 1) % count,
-                    "Home" => 0,
-                    "End" => count - 1,
-                    _ => return,
-                };
-                event.prevent_default();
-                dispatch.dispatch(Action::View(ViewAction::ShowTab(TABS[to].0)));
-                if let Some(tab) = find::<HtmlElement>(&format!("#tab-{}", TABS[to].1)) {
-                    let _ = tab.focus();
-                }
-            })
-        };
-        let here = shown == Some(index);
-        // Only the selected tab is a tab stop, and the arrow keys move between tabs.
-        html! {
-            <button key={name} type="button" role="tab" id={format!("tab-{name}")} aria-controls="tab-panel"
-                aria-selected={here.to_string()} tabindex={if here { "0" } else { "-1" }} {onclick} {onkeydown}>
-                { translate(name) }
-            </button>
+/// Returns the tab that the user left open.
+#[cfg(not(feature = "programs"))]
+pub fn saved_tab() -> Option<Tab> {
+    let saved = crate::app::browser::storage::read(SAVED)?;
+    let mut tabs = Tab::LISTS.iter().chain(PARTS.side.tabs).copied();
+    tabs.find(|tab| saved.split(' ').any(|name| name == tab.name()))
+}
+
+/// The props of [`Panel`].
+#[derive(Properties, PartialEq)]
+pub struct PanelProps {
+    pub page: Page,
+    pub dispatch: Dispatch,
+    pub painter: ByAddress<Painter>,
+    /// Whether the model checker starts as soon as its tab opens.
+    pub starts_check: bool,
+}
+
+/// The tabs, and the content of the open one.
+#[component]
+pub fn Panel(props: &PanelProps) -> Html {
+    let PanelProps { page, dispatch, .. } = props;
+    let open = page.tab();
+    let is_first = use_mut_ref(|| true);
+    use_effect_with(page.panels.tab, move |tab| {
+        if !is_first.replace(false) && PARTS.side.saves_panels {
+            write(SAVED, tab.map_or("", Tab::name));
         }
+    });
+    // The model checker stays mounted as it was last shown, so that its search goes on and its result is kept.
+    let checker = use_mut_ref(Html::default);
+    if open == Some(Tab::Check) {
+        *checker.borrow_mut() = (PARTS.side.checker)(page, dispatch, props.starts_check);
+    }
+    let close = {
+        let (dispatch, opener) = (dispatch.clone(), open.map(tab_of));
+        Callback::from(move |()| {
+            focus_stage();
+            opener.inspect(|&tab| focus_tab(tab));
+            dispatch.dispatch(Action::View(ViewAction::ClosePanel));
+        })
     };
-    let close = press(dispatch, Action::View(ViewAction::ShowDetails(false)), None);
-    let name = shown.map_or("", |index| TABS[index].1);
+    let onkeydown = {
+        let close = close.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" && open.is_some() {
+                event.stop_propagation();
+                close.emit(());
+            }
+        })
+    };
+    let close = close.reform(|_: MouseEvent| ());
+    let name = open.map(|tab| tab_of(tab).name());
     html! {
-        <div class="details">
-            <div class="tabs" role="tablist" aria-label={t!("Details")}>{ for (0..TABS.len()).map(tab) }</div>
-            if page.is_sandbox() {
-                <button type="button" class="icon closes" aria-label={t!("Close the details")} onclick={close}>{ "×" }</button>
-            }
-            <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
-                { match page.panels.tab {
-                    Tab::Events => html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> },
-                    Tab::Rules => (PARTS.side.rules)(page, dispatch),
-                    Tab::State => process_states(page),
-                    Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
-                } }
+        <section class="details" aria-label={t!("Details")} hidden={open.is_none() && !page.is_sandbox()} {onkeydown}>
+            <div class="scrim" hidden={open.is_none()} onclick={close.clone()} />
+            { calm(page, dispatch, tabs) }
+            <div class="sheet" hidden={open.is_none()}>
+                <header role="none">
+                    <b aria-hidden="true">{ name.map(translate) }</b>
+                    { close_button(t!("Close the panel").into(), close) }
+                </header>
+                <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={name.map(|name| format!("tab-{name}"))}>
+                    { open.map(|tab| content(tab, props)).unwrap_or_default() }
+                    <div class="kept" hidden={open != Some(Tab::Check)}>{ checker.borrow().clone() }</div>
+                </div>
             </div>
-            // The Messages tab has a visible list of the messages in flight. On the other tabs, screen readers get a
-            // hidden one.
-            if page.panels.tab != Tab::Messages {
-                { spoken_messages(page) }
-            }
-        </div>
+        </section>
     }
 }
 
-/// Scrolls to the tabs once they are drawn, because on a phone a lesson's caption can push them out of view.
-pub fn reveal_tabs() {
-    gloo_timers::callback::Timeout::new(0, || {
-        for part in ["#tab-panel", ".side .tabs"].into_iter().filter_map(find) {
-            reveal(&part);
+/// Returns the tab under which a view is found.
+fn tab_of(view: Tab) -> Tab {
+    if Tab::LISTS.contains(&view) {
+        Tab::Events
+    } else {
+        view
+    }
+}
+
+fn focus_tab(tab: Tab) {
+    if let Some(button) = find::<HtmlElement>(&format!("#tab-{}", tab.name())) {
+        let _ = button.focus();
+    }
+}
+
+/// Draws the row of tabs. Pressing the open one closes the panel.
+fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
+    let is_offered = |tab: &Tab| page.is_sandbox() || !matches!(tab, Tab::Text | Tab::Settings);
+    let offered = Vec::from_iter(PARTS.side.tabs.iter().copied().filter(is_offered));
+    let open = page.tab().map(tab_of);
+    let draw = |(index, &tab): (usize, &Tab)| {
+        let is_open = open == Some(tab);
+        let toggle = if is_open {
+            ViewAction::ClosePanel
+        } else {
+            ViewAction::ShowTab(tab)
+        };
+        let (tabs, send) = (offered.clone(), dispatch.clone());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            let next = match event.key().as_str() {
+                "ArrowRight" => index + 1,
+                "ArrowLeft" => index + tabs.len() - 1,
+                "Home" => 0,
+                "End" => tabs.len() - 1,
+                _ => return,
+            };
+            event.prevent_default();
+            let next = tabs[next % tabs.len()];
+            focus_tab(next);
+            send.dispatch(Action::View(ViewAction::ShowTab(next)));
+        });
+        // One tab is a tab stop, and the arrow keys move between tabs.
+        let is_stop = is_open || open.is_none() && index == 0;
+        html! {
+            <button key={tab.name()} type="button" role="tab" id={format!("tab-{}", tab.name())} aria-controls="tab-panel"
+                aria-selected={is_open.to_string()} tabindex={if is_stop { "0" } else { "-1" }}
+                onclick={press(dispatch, Action::View(toggle), None)} {onkeydown}>{ translate(tab.name()) }</button>
         }
-    })
-    .forget();
+    };
+    html! { <div class="tabs" role="tablist" aria-label={t!("Details")}>{ for offered.iter().enumerate().map(draw) }</div> }
+}
+
+/// Draws the switch between the views of the tab Events.
+fn lists(page: &Page, dispatch: &Dispatch) -> Html {
+    let is_offered = |tab: &Tab| *tab != Tab::Ballots || page.offers_ballots();
+    let draw = |tab: Tab| {
+        let label = if tab == Tab::Events {
+            t!("History")
+        } else {
+            translate(tab.name())
+        };
+        let onclick = press(dispatch, Action::View(ViewAction::ShowTab(tab)), None);
+        html! { <button type="button" aria-pressed={(page.tab() == Some(tab)).to_string()} {onclick}>{ label }</button> }
+    };
+    html! { <div class="segments" role="group" aria-label={t!("View")}>{ for Tab::LISTS.into_iter().filter(is_offered).map(draw) }</div> }
+}
+
+fn content(tab: Tab, props: &PanelProps) -> Html {
+    let PanelProps {
+        page,
+        dispatch,
+        painter,
+        ..
+    } = props;
+    let view = match tab {
+        Tab::Ballots if page.offers_ballots() => {
+            (PARTS.stage.ballot_panel)(page, painter, dispatch)
+        }
+        Tab::Events | Tab::Ballots => {
+            html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> }
+        }
+        Tab::Messages => {
+            html! { <div class="lists">{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</div> }
+        }
+        Tab::State => process_states(page),
+        Tab::Diagram => {
+            html! { <Timeline playback={page.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> }
+        }
+        Tab::Rules => (PARTS.side.rules)(page, dispatch),
+        Tab::Text => (PARTS.side.text)(page, dispatch),
+        Tab::Settings => settings(page, dispatch),
+        Tab::Check => Html::default(),
+    };
+    html! { <>if tab_of(tab) == Tab::Events { { calm(page, dispatch, lists) } }{ view }</> }
 }

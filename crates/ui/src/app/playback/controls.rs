@@ -1,5 +1,9 @@
-//! The transport bar, which has the playback controls: restart, step, play, the time slider, undo and redo.
+//! The transport bar, which has the playback controls: restart, step, play, the time slider and the branches.
 
+use icondata_lu::{
+    LuHand, LuMessageSquarePlus, LuPause, LuPlay, LuRedo2, LuRotateCcw, LuStepBack, LuStepForward,
+    LuUndo2,
+};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -14,79 +18,115 @@ use crate::app::browser::focus::after_rendering;
 use crate::app::state::{
     Action, Dispatch, HistoryAction, ManualDelivery, NarrateAction, OpenAction, Page, TimeAction,
 };
-use crate::app::widgets::buttons::{press, shape_icon as icon};
+use crate::app::widgets::buttons::{IconButton, press};
+use crate::app::widgets::calm::calm;
 use crate::app::widgets::choice::Choice;
+use crate::app::widgets::icon::icon;
+use crate::history::{Branch, BranchId, Run};
 use crate::scenario::text::EMPTY_NOTE;
+use crate::view::title::of_branch;
 
 /// The playback speeds.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 
-/// Draws the transport bar.
+/// Draws the transport bar. Every control keeps its place, whatever the run does.
 pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let session = page.session.borrow();
-    let over = page.is_at_rest() && page.prepared().is_empty();
-    let fresh = session.run().is_fresh();
-    let start = session.run().cursor().steps == 0 && session.run().events().is_empty();
-    // A new sandbox has nothing to go back to, so these buttons wait out of sight, like Undo.
+    let run = session.run();
+    let is_over = page.is_at_rest() && page.prepared().is_empty();
+    let over = is_over.then_some(t!("nothing is left to happen; propose a value, or restart"));
+    let is_at_start = run.cursor().steps == 0 && run.events().is_empty();
     let is_full_sandbox = page.embed.is_none() && page.is_sandbox();
-    let rewind = classes!(
-        "icon",
-        (is_full_sandbox && fresh && start).then_some("waiting")
-    );
-    // A disabled button stays focusable, and its title says why it is disabled.
-    let send = |action: Action, off: Option<&'static str>| press(dispatch, action, off);
-    let fresh = fresh.then_some(t!("nothing has happened yet"));
-    let start = start.then_some(t!("this is the beginning"));
-    let over = over.then_some(t!("nothing is left to happen; propose a value, or restart"));
-    let playing = page.time.mode.is_playing();
+    let send = |button: IconButton, action| button.sending(dispatch, Action::Time(action));
+    let restart = IconButton {
+        hint: Some(t!("Start over with the same proposals").into()),
+        off: run.is_fresh().then_some(t!("nothing has happened yet")),
+        ..IconButton::bare(LuRotateCcw, t!("the run" @ "Restart"))
+    };
+    let back = IconButton {
+        hint: Some(t!("Go back one event").into()),
+        off: is_at_start.then_some(t!("this is the beginning")),
+        ..IconButton::bare(LuStepBack, t!("Step back"))
+    };
+    let step = IconButton {
+        hint: Some(t!("Go to the next event").into()),
+        off: over,
+        ..IconButton::bare(LuStepForward, t!("Step"))
+    };
+    let (icon, label, off, action) = if page.time.mode.is_playing() {
+        (LuPause, t!("Pause"), None, TimeAction::Pause)
+    } else {
+        (LuPlay, t!("Play"), over, TimeAction::Play)
+    };
+    let play = IconButton {
+        class: "primary",
+        off,
+        ..IconButton::new(icon, label)
+    };
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
-            <button type="button" class={rewind.clone()} aria-label={t!("the run" @ "Restart")} title={fresh.unwrap_or(t!("Start over with the same proposals"))}
-                aria-disabled={fresh.is_some().to_string()} onclick={send(Action::Time(TimeAction::Restart), fresh)}><svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9" /></svg></button>
-            <button type="button" class={rewind} aria-label={t!("Step back")} title={start.unwrap_or(t!("Go back one event"))}
-                aria-disabled={start.is_some().to_string()} onclick={send(Action::Time(TimeAction::StepBack), start)}>{ icon("M15 4L7 10l8 6zM4 4v12") }</button>
-            if playing {
-                <button type="button" class="primary" aria-label={t!("Pause")} onclick={send(Action::Time(TimeAction::Pause), None)}>
-                    { icon("M6 4v12M14 4v12") }<span>{ t!("Pause") }</span>
-                </button>
-            } else {
-                <button type="button" class="primary" aria-label={t!("Play")} onclick={send(Action::Time(TimeAction::Play), over)}
-                    aria-disabled={over.is_some().to_string()} title={over}>
-                    { icon("M6 4l10 6-10 6z") }<span>{ t!("Play") }</span>
-                </button>
-            }
-            <button type="button" aria-label={t!("Step")} title={over.unwrap_or(t!("Go to the next event"))}
-                aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ t!("Step") }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
-            if is_full_sandbox {
-                <button type="button" class="manual" aria-label={t!("Manual delivery")} aria-pressed={page.lists_next_actions().to_string()}
-                    title={t!("Be the network: no message arrives until you deliver it (H)")}
-                    onclick={send(toggle_manual_delivery(page), None)}>{ t!("delivery" @ "Manual") }</button>
-            }
+            { send(restart, TimeAction::Restart) }
+            { send(back, TimeAction::StepBack) }
+            { send(play, action) }
+            { send(step, TimeAction::Step) }
             { scrubber(page, dispatch, painter) }
             // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
-            if is_full_sandbox { { add_note(page, dispatch) } }
-            { undo_and_redo(page, dispatch) }
-            // Only an embedded page has the speed dropdown here. The full page has it in its menu.
-            if page.embed.is_some() { { speed(page, dispatch) } }
+            { branch_switch(run, dispatch) }
+            { calm(page, dispatch, move |page, dispatch| html! {
+                <>
+                    { speed(page, dispatch) }
+                    if is_full_sandbox { { manual_switch(page, dispatch) }{ add_note(page, dispatch) } }
+                </>
+            }) }
+            if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
         </div>
+    }
+}
+
+/// Draws the dropdown of branches. While there is only one, it is invisible but keeps its room.
+fn branch_switch(run: &Run, dispatch: &Dispatch) -> Html {
+    if run.branches().len() < 2 {
+        return html! { <span class="branch-switch" /> };
+    }
+    let option = |branch: &Branch| (branch.id().0.to_string().into(), of_branch(branch).into());
+    let options = Vec::from_iter(run.branches().iter().map(option));
+    let dispatch = dispatch.clone();
+    let onchoose = Callback::from(move |id: String| {
+        if let Ok(id) = id.parse() {
+            dispatch.dispatch(Action::History(HistoryAction::ShowBranch(BranchId(id))));
+        }
+    });
+    html! {
+        <span class="branch-switch" title={t!("Acting in the past began a new branch. The old one is kept.")}>
+            <Choice label={t!("Branch")} value={run.branch().id().0.to_string()} {options} {onchoose} />
+        </span>
+    }
+}
+
+fn manual_switch(page: &Page, dispatch: &Dispatch) -> Html {
+    html! {
+        <button type="button" class="manual" aria-label={t!("Manual delivery")} aria-pressed={page.lists_next_actions().to_string()}
+            title={t!("Be the network: no message arrives until you deliver it (H)")}
+            onclick={press(dispatch, toggle_manual_delivery(page), None)}>{ icon(LuHand) }{ t!("delivery" @ "Manual") }</button>
     }
 }
 
 /// Draws the Undo and Redo buttons.
 pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
-    let (undo, redo) = (
-        page.undo_label(&HistoryAction::Undo),
-        page.undo_label(&HistoryAction::Redo),
-    );
-    let history = classes!(
-        "history",
-        (undo.is_none() && redo.is_none()).then_some("empty")
-    );
+    let button = |action: HistoryAction, icon, verb, nothing| {
+        let change = page.undo_label(&action);
+        let button = IconButton {
+            off: change.is_none().then_some(nothing),
+            hint: change.map(|change| with_label(verb, &change).into()),
+            ..IconButton::bare(icon, verb)
+        };
+        button.sending(dispatch, Action::History(action))
+    };
     html! {
-        <span class={history}>
-            { history_button(undo, t!("Undo"), dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
-            { history_button(redo, t!("Redo"), dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
+        <span class="history">
+            { button(HistoryAction::Undo, LuUndo2, t!("Undo"), t!("there is nothing to undo")) }
+            { button(HistoryAction::Redo, LuRedo2, t!("Redo"), t!("there is nothing to redo")) }
         </span>
     }
 }
@@ -112,9 +152,6 @@ fn focus_empty_note() -> Option<()> {
 
 /// Draws the button that adds a note (a caption) to the latest event.
 fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
-    // A new cluster has nothing to caption yet, which the `waiting` class tells the style sheet.
-    let is_new = page.session.borrow().run().is_fresh() && !page.shows_notes();
-    let class = classes!("add-note", is_new.then_some("waiting"));
     let (action, focus): (_, fn() -> Option<()>) = match page.takes_notes_as_text() {
         true => (Action::Open(OpenAction::Annotated), focus_empty_note),
         false => (Action::Narrate(NarrateAction::Add), select_note),
@@ -123,12 +160,12 @@ fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
         after_rendering(Box::new(move || _ = focus()));
         event
     });
-    html! {
-        <button type="button" {class} aria-label={t!("Add note")} title={t!("Write a caption for this moment")} {onclick}>
-            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M3 4h14v9H9l-4 4v-4H3zM10 6.5v4M8 8.5h4" /></svg>
-            <span class="wide">{ t!("Add note") }</span>
-        </button>
-    }
+    let button = IconButton {
+        class: "add-note",
+        hint: Some(t!("Write a caption for this moment").into()),
+        ..IconButton::new(LuMessageSquarePlus, t!("Add note"))
+    };
+    button.draw(onclick)
 }
 
 /// Draws the dropdown of playback speeds.
@@ -149,33 +186,8 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
         speeds.insert(at, page.time.speed);
     }
     html! {
-        <Choice label={t!("Speed")} value={hundredths(page.time.speed).to_string()} onchoose={onspeed}
+        <Choice class="speed" label={t!("Speed")} value={hundredths(page.time.speed).to_string()} onchoose={onspeed}
             options={speeds.iter().map(|speed| (hundredths(*speed).to_string().into(), format!("{}×", hundredths(*speed)).into())).collect::<Vec<_>>()} />
-    }
-}
-
-/// Draws the Undo or Redo button, with the SVG path `d`. `what` describes the change; without one, the button is
-/// disabled.
-fn history_button(
-    what: Option<String>,
-    verb: &'static str,
-    dispatch: &Dispatch,
-    action: Action,
-    d: &'static str,
-) -> Html {
-    let off = match (&what, &action) {
-        (Some(_), _) => None,
-        (_, Action::History(HistoryAction::Undo)) => Some(t!("there is nothing to undo")),
-        _ => Some(t!("there is nothing to redo")),
-    };
-    let onclick = press(dispatch, action, off);
-    let title = what.map_or(off.unwrap_or_default().into(), |what| {
-        with_label(verb, &what)
-    });
-    html! {
-        <button type="button" class="icon" aria-label={verb} {title} aria-disabled={off.is_some().to_string()} {onclick}>
-            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
-        </button>
     }
 }
 

@@ -231,9 +231,9 @@ impl Painter {
         if caught > 0.0 { 0.0 } else { passed }
     }
 
-    /// Returns the node of the message that is nearest to a point.
-    pub fn nearest(&self, to: Point) -> Option<Element> {
-        let mut nearest = (f64::MAX, None);
+    /// Returns the node of the message that is nearest to a point, if it is less than `reach` pixels away.
+    pub fn nearest(&self, to: Point, reach: f64) -> Option<Element> {
+        let mut nearest = (reach, None);
         self.nodes.each(|_, child| {
             let far = child
                 .last

@@ -3,16 +3,12 @@
 use yew::prelude::*;
 
 use crate::base::t;
-use crate::history::{Branch, Run};
 use crate::simulation::Millis;
 use crate::view::geometry::px;
-use crate::view::title::of_branch;
 
 use super::painter::Painter;
 use crate::app::browser::dom::on_typed;
-use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction, has_tools};
-use crate::app::widgets::buttons::press;
+use crate::app::state::{Action, Dispatch, Mark, Page, TimeAction};
 
 /// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
@@ -59,52 +55,21 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         html! { <text {class} x={x(at)} y={if mark == Mark::Note { "36" } else { "10" }}>{ sign }</text> }
     };
     let branch = run.branch();
-    let mut branches = run.branches().iter();
-    let parent = branches.find(|other| Some(other.id()) == branch.parent());
-    let back_to_parent = parent
-        .filter(|_| has_tools())
-        .map(|parent| parent_button(run, parent, dispatch));
     let says = t!(
         "{now} of {end}",
         now = now.0,
         end = run.cluster().moment(end)
     );
     html! {
-        <>
-            <div class="track">
-                <svg aria-hidden="true">
-                    if parent.is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="26" y2="26" /> }
-                    { for marks.map(mark) }
-                </svg>
-                <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
-                    title={t!("Marks: • note, × fault, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
-            </div>
-            // An empty placeholder keeps Yew from recreating the slider, and losing its focus, when the button appears.
-            { back_to_parent.unwrap_or_default() }
-        </>
+        <div class="track">
+            <svg aria-hidden="true">
+                if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="26" y2="26" /> }
+                { for marks.map(mark) }
+            </svg>
+            <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
+                title={t!("Marks: • note, × fault, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
+        </div>
     }
-}
-
-/// Draws the button that returns from the shown branch (a history that began when the user acted in the past) to the
-/// branch that it forked from.
-fn parent_button(run: &Run, parent: &Branch, dispatch: &Dispatch) -> Html {
-    let branch = run.branch();
-    let onclick = press(
-        dispatch,
-        Action::History(HistoryAction::ShowBranch(parent.id())),
-        None,
-    );
-    let onclick = onclick.reform(|event| {
-        focus_soon(".position");
-        event
-    });
-    let fork = run.cluster().moment(branch.fork().time);
-    let title = t!(
-        "Acting in the past, at {time}, began {branch}",
-        time = fork,
-        branch = of_branch(branch)
-    );
-    html! { <button type="button" class="way-back" {title} {onclick}>{ t!("Back to {branch}", branch = of_branch(parent)) }</button> }
 }
 
 /// Returns the key handler with which the arrows step between events.

@@ -12,7 +12,7 @@ use crate::app::lessons::note::note_aloud;
 use crate::app::notices::notices;
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{IconButton, press};
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
 
@@ -56,6 +56,9 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
 
 /// Draws the button that starts presentation mode.
 pub fn presents(dispatch: &Dispatch) -> Html {
-    let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
-    html! { <button type="button" title={t!("Presentation mode: large text, controlled with a clicker (F)")} {onclick}>{ t!("Present") }</button> }
+    let button = IconButton {
+        hint: Some(t!("Presentation mode: large text, controlled with a clicker (F)").into()),
+        ..IconButton::new(icondata_lu::LuPresentation, t!("Present"))
+    };
+    button.sending(dispatch, Action::Teach(TeachAction::Present(true)))
 }

@@ -42,7 +42,7 @@ impl Reducible for Page {
 }
 
 impl HasParts for Page {
-    /// The verdict below the code takes the place of the invariants' badge and of the model checker's panel. Programs have
+    /// The verdict below the code takes the place of the model checker's panel. Programs have
     /// no lessons, traces or experiments, and the page cannot tell which of their variables are ballots.
     const PARTS: Parts = Parts {
         input: parts::InputParts {
@@ -53,23 +53,20 @@ impl HasParts for Page {
             intercepts_key: |_, _, _| false,
         },
         header: parts::HeaderParts {
-            lesson_header: |_, _, _, _| None,
+            lesson_header: |_, _, _| Html::default(),
             brand: site_links::brand,
             library: library::library,
-            protocols: site_links::protocols,
-            badge: |_, _| Html::default(),
-            header_tabs: [(Tab::Events, "Events"), (Tab::Rules, "Rules")],
-            panel_buttons: |_, _, _, _| Html::default(),
-            more_tools: |_, _| Html::default(),
+            edit_as_code: |_| Html::default(),
+            more_dialogs: |_, _| Html::default(),
             compare_label: "Compare: the same run with the code that last passed",
             explanation: help::explanation,
             checks_help: help::checks_help,
         },
         stage: parts::StageParts {
             stage_class: "bare-stage",
-            screen_class: None,
             // A program can flood the network by mistake, which would stall the editor.
             max_drawn_messages: 200,
+            new_cluster: |_| None,
             log_stage: log_stage::<Clients>,
             ballot_panel: |_, _, _| Html::default(),
             experiments: |_, _| Html::default(),
@@ -87,10 +84,14 @@ impl HasParts for Page {
             message_meaning: |_| Html::default(),
         },
         side: parts::SideColumnParts {
+            tabs: &[Tab::Events, Tab::Diagram, Tab::Rules, Tab::Settings],
+            class: None,
             saves_panels: false,
+            protocols: site_links::protocols,
+            text: |_, _| Html::default(),
             cards: |_, _, _| Html::default(),
             follow_suggestion: |_, _| None,
-            checker: |_, _, _, _| Html::default(),
+            checker: |_, _, _| Html::default(),
             rules: help::rules,
             quorums: |_, _, _| html! { <p class="nothing">{ "Quorums and timeouts are up to your code." }</p> },
         },

@@ -10,11 +10,9 @@ use super::glue::editor;
 use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
-use crate::app::browser::dom::window_size;
 use crate::app::browser::identity::ByAddress;
-use crate::app::playback::controls::undo_and_redo;
 use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
-use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
+use crate::app::state::{Action, Dispatch, HistoryAction, Page};
 
 /// The pause in typing after which the code runs, in milliseconds.
 const PAUSE: u32 = 400;
@@ -25,7 +23,7 @@ pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
     let tab = |name: &'static str, shows: bool| {
         let onclick = on_code(dispatch, CodeAction::Show(shows));
-        let is_pressed = shows == is_shown && (shows || !page.is_stage_replaced());
+        let is_pressed = shows == is_shown;
         html! { <button type="button" aria-pressed={is_pressed.to_string()} {onclick}>{ name }</button> }
     };
     html! {
@@ -42,7 +40,6 @@ pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
             <div class="unsaved" role="alert">{ unsaved }</div>
             <nav class="panes" aria-label="View">
                 { tab("Code", true) }{ tab("Stage", false) }
-                { undo_and_redo(page, dispatch) }
             </nav>
             <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
                 { brief(page, dispatch) }
@@ -108,29 +105,6 @@ fn listen(dispatch: &Dispatch) {
         on_key.into_js_value(),
         on_history.into_js_value(),
     );
-}
-
-/// In a window that has room for only one of them, closes the side panel with the tabs when the space-time diagram
-/// opens, and the reverse.
-#[hook]
-pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
-    let (open, dispatch) = (
-        [page.panels.details, page.shows_diagram()],
-        dispatch.clone(),
-    );
-    let had_details = use_mut_ref(|| false);
-    use_effect_with(open, move |&[details, diagram]| {
-        let (width, height) = window_size();
-        // Close whichever of the two was open first.
-        let close = match had_details.replace(details) {
-            true => ViewAction::ShowDetails(false),
-            false => ViewAction::ShowDiagram(false),
-        };
-        // These widths must match `code.css`.
-        if details && diagram && (861.0..1600.0).contains(&width) && height < 900.0 {
-            dispatch.dispatch(Action::View(close));
-        }
-    });
 }
 
 /// Gives the code editor the document or the request, such as Undo, that an action has produced. This cannot be a Yew

@@ -15,7 +15,6 @@ pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras
     let dispatch = page.dispatcher();
     glue::use_workers(page, &dispatch);
     pane::use_editor(page, &dispatch);
-    pane::use_one_panel(page, &dispatch);
     let unsaved = saving::use_saving(page, &dispatch);
     navigation::use_navigation(page, &dispatch, wanted);
     Extras {

@@ -20,7 +20,7 @@ pub fn protocols(_: &Page, _: &Dispatch) -> Html {
         html! { <a {href}>{ profile.sandbox }</a> }
     };
     html! {
-        <div class="protocols" role="group" aria-label="Protocol">
+        <div class="protocols segments" role="group" aria-label="Protocol">
             { for SANDBOXES.map(link) }
             <button type="button" aria-pressed="true">{ "Your code" }</button>
         </div>

@@ -80,7 +80,7 @@ fn Panel(props: &PanelProps) -> Html {
         let onclick = on_code(dispatch, CodeAction::Play(stage)).reform(move |event| {
             focus_soon(".controls .primary, .bar .primary");
             if has_room_for_diagram() {
-                view.dispatch(Action::View(ViewAction::ShowDiagram(true)));
+                view.dispatch(Action::View(ViewAction::ShowTab(crate::app::state::Tab::Diagram)));
             }
             event
         });

@@ -1,23 +1,21 @@
-//! The cards of a message and of a network link, and the action buttons of a process's card.
+//! The bars of a selected message and of a selected network link.
 //!
-//! A *card* is the popover of the selected item. `is_in_hand` means manual delivery, in which no message arrives until
-//! the user delivers it.
+//! `is_in_hand` means manual delivery, in which no message arrives until the user delivers it.
 
 use yew::prelude::*;
 
-use crate::Active;
+use super::selection_bar::{SelectionBar, action};
 use crate::app::parts::PARTS;
-use crate::app::widgets::buttons::{button, close_button, command_button, press};
+use crate::app::widgets::buttons::button;
 use crate::base::{ProcessId, t, tp};
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
     shorten_name,
 };
 use crate::view::acts::HeldBack;
-use crate::view::description::Described as _;
 
 use crate::app::look::Look;
-use crate::app::state::{Action, DeliveryAction, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, DeliveryAction, Dispatch, Page};
 
 /// The delay that the Delay button adds to a message, in milliseconds.
 const LATER: u32 = 50;
@@ -30,68 +28,44 @@ pub fn card_name(setup: &Setup, process: ProcessId) -> String {
     shorten_name(&setup.spec(process).name, MAX_NAME_CHARS)
 }
 
-/// Draws the buttons for one process.
-pub fn process_actions(
-    setup: &Setup,
-    cluster: &Cluster,
-    dispatch: &Dispatch,
-    process: ProcessId,
-) -> Html {
-    let button = |(label, command): (String, _)| command_button(cluster, dispatch, command, label);
-    let actions = Active::actions(setup, cluster, process);
-    actions.into_iter().map(button).collect()
-}
-
-/// Draws the buttons for one message.
-pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelope) -> Html {
+/// Returns the buttons for one message, the usual ones first.
+pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelope) -> Vec<Html> {
     let message = Selector::Id(envelope.id);
+    let draw =
+        |(command, label): (Command, &'static str)| action(cluster, dispatch, command, label);
+    let drop = (Command::Drop { message }, t!("Drop"));
+    let duplicate = (Command::Duplicate { message }, t!("Duplicate"));
     if cluster.is_in_hand() {
-        return html! {
-            <div class="actions">
-                { command_button(cluster, dispatch, Command::Deliver { message }, t!("Deliver")) }
-                { command_button(cluster, dispatch, Command::Drop { message }, t!("Drop")) }
-                { command_button(cluster, dispatch, Command::Duplicate { message }, t!("Duplicate")) }
-            </div>
-        };
+        return [
+            (Command::Deliver { message }, t!("Deliver")),
+            drop,
+            duplicate,
+        ]
+        .map(draw)
+        .into();
     }
-    let held = envelope.held;
-    let hold = if held {
-        Command::Release {
-            message: Some(message),
-        }
+    let hold = if envelope.held {
+        (
+            Command::Release {
+                message: Some(message),
+            },
+            t!("Release"),
+        )
     } else {
-        Command::Hold {
-            message: Some(message),
-        }
+        (
+            Command::Hold {
+                message: Some(message),
+            },
+            t!("Hold"),
+        )
     };
-    let later = Command::Delay { message, by: LATER };
-    html! {
-        <div class="actions">
-            { command_button(cluster, dispatch, Command::Deliver { message }, t!("Deliver now")) }
-            { command_button(cluster, dispatch, hold, if held { t!("Release") } else { t!("Hold") }) }
-            { command_button(cluster, dispatch, Command::Drop { message }, t!("Drop")) }
-            { command_button(cluster, dispatch, Command::Duplicate { message }, t!("Duplicate")) }
-            { command_button(cluster, dispatch, later, t!("Delay by 50 ms")) }
-        </div>
-    }
+    let deliver = (Command::Deliver { message }, t!("Deliver now"));
+    let delay = (Command::Delay { message, by: LATER }, t!("Delay by 50 ms"));
+    [drop, hold, duplicate, deliver, delay].map(draw).into()
 }
 
-/// Draws a card with a title, a body and a Close button.
-fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
-    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
-    html! {
-        <section class="card inspector" aria-labelledby="card-title">
-            <header>
-                <h2 id="card-title">{ title }</h2>
-                { close_button(t!("Close the card").into(), close) }
-            </header>
-            { body }
-        </section>
-    }
-}
-
-/// Draws the card of a message.
-pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
+/// Returns the bar of a message.
+pub fn message_bar(page: &Page, dispatch: &Dispatch, id: MessageId) -> SelectionBar {
     let session = page.session.borrow();
     let run = session.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
@@ -105,8 +79,11 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
             Err(Refusal::NoSuchMessage) => t!("This message has not been sent yet."),
             _ => t!("This message is no longer in flight."),
         };
-        let gone = html! { <p class="nothing">{ says }</p> };
-        return card_of(t!("A message").into(), dispatch, gone);
+        return SelectionBar {
+            name: t!("A message").into(),
+            heading: html! { <p class="nothing">{ says }</p> },
+            ..SelectionBar::default()
+        };
     };
     let message = &envelope.message;
     let name = |id| look.names.process(id);
@@ -119,19 +96,22 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     if envelope.copy {
         way = tp!("{message}, a duplicate", message = way);
     }
-    let title = look.phrase(&Phrase(vec![look.names.message(message)]));
-    card_of(
-        title,
-        dispatch,
-        html! {
+    let title = Phrase(vec![look.names.message(message)]);
+    let mut usual = message_actions(cluster, dispatch, envelope);
+    let rest = usual.split_off(3);
+    SelectionBar {
+        name: title.to_string(),
+        heading: html! {
             <>
-                <p>{ look.phrase(&way) }</p>
+                <p>{ look.phrase(&title) }{ " " }{ look.phrase(&way) }</p>
                 { (PARTS.card.message_meaning)(message.kind()) }
-                { message_actions(cluster, dispatch, envelope) }
-                if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }
             </>
         },
-    )
+        usual: usual.into_iter().collect(),
+        rest: Some(html! {
+            <>{ for rest }if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }</>
+        }),
+    }
 }
 
 /// Draws the buttons that hold some messages while all others arrive: those of this kind from this sender, or those
@@ -158,43 +138,50 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     html! {
         <>
             <p class="nothing">{ t!("Hold these messages and deliver all others:") }</p>
-            <div class="actions">{ only(alike) }{ only(way) }</div>
+            { only(alike) }{ only(way) }
         </>
     }
 }
 
-/// Draws the buttons that cut and heal a network link.
+/// Returns the buttons that cut and heal a network link, the usual two first.
 pub fn link_actions(
-    page: &Page,
+    setup: &Setup,
+    cluster: &Cluster,
     dispatch: &Dispatch,
     (one, other): (ProcessId, ProcessId),
-) -> Html {
-    let session = page.session.borrow();
-    let run = session.run();
-    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+) -> [Html; 4] {
     let name = |id| shorten_name(&setup.spec(id).name, 12);
     let (first, second) = (name(one), name(other));
-    let cut = |link, label: String| command_button(cluster, dispatch, Command::Cut { link }, label);
+    let cut = |link, label: String| action(cluster, dispatch, Command::Cut { link }, label);
     let link = Link::both_ways(one, other);
     let heal = Command::Heal { link: Some(link) };
-    html! {
-        <div class="actions" role="group" aria-label={t!("Link between {first} and {second}")}>
-            { cut(link, t!("Cut {first} – {second}")) }
-            { cut(Link::one_way(one, other), t!("Cut {from} → {to}", from = first, to = second)) }
-            { cut(Link::one_way(other, one), t!("Cut {from} → {to}", from = second, to = first)) }
-            { command_button(cluster, dispatch, heal, t!("Heal {first} – {second}")) }
-        </div>
-    }
+    [
+        cut(link, t!("Cut {first} – {second}")),
+        action(cluster, dispatch, heal, t!("Heal {first} – {second}")),
+        cut(
+            Link::one_way(one, other),
+            t!("Cut {from} → {to}", from = first, to = second),
+        ),
+        cut(
+            Link::one_way(other, one),
+            t!("Cut {from} → {to}", from = second, to = first),
+        ),
+    ]
 }
 
-/// Draws the card of a network link.
-pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: ProcessId) -> Html {
+/// Returns the bar of a network link.
+pub fn link_bar(
+    page: &Page,
+    dispatch: &Dispatch,
+    one: ProcessId,
+    other: ProcessId,
+) -> SelectionBar {
     let session = page.session.borrow();
     let run = session.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let count = setup.processes.len();
     if usize::from(one.0.max(other.0)) >= count {
-        return Html::default();
+        return SelectionBar::default();
     }
     let look = Look::new(setup, cluster);
     let name = |id| look.names.process(id);
@@ -217,14 +204,11 @@ pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: Proces
             from = name(other)
         ),
     };
-    card_of(
-        look.phrase(&title),
-        dispatch,
-        html! {
-            <>
-                <p>{ look.phrase(&state) }</p>
-                { link_actions(page, dispatch, (one, other)) }
-            </>
-        },
-    )
+    let [cut, heal, forward, backward] = link_actions(setup, cluster, dispatch, (one, other));
+    SelectionBar {
+        name: title.to_string(),
+        heading: html! { <p class="nothing">{ look.phrase(&state) }</p> },
+        usual: html! { <>{ cut }{ heal }</> },
+        rest: Some(html! { <>{ forward }{ backward }</> }),
+    }
 }

@@ -1,5 +1,4 @@
-//! The *card* of one process, which is the popover that opens when it is selected: its state, its roles, and the
-//! actions on it.
+//! The bar of a selected process. Its state, roles, links and name are behind ⋯.
 
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -7,67 +6,94 @@ use yew::prelude::*;
 use crate::app::browser::dom::{closest, find};
 use crate::app::browser::focus::start_typing;
 use crate::app::parts::PARTS;
-use crate::app::widgets::buttons::{button, close_button, command_button, press};
+use crate::app::widgets::buttons::{button, command_button};
 use crate::base::{ProcessId, t};
-use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, shorten};
+use crate::simulation::{Cluster, Command, NAME_LIMIT, Process, Roles, Setup, refusal, shorten};
 
-use super::cards::{card_name, link_actions, process_actions};
+use super::cards::{card_name, link_actions};
 use super::propose::propose_form;
-use crate::app::state::has_tools;
-use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
+use super::selection_bar::{SelectionBar, action};
+use crate::Active;
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page};
+use crate::view::description::Described as _;
 
 /// The maximum number of network links that are listed.
 const MAX_PEERS: usize = 24;
 
-/// Draws the card. An embedded page with minimal controls omits everything that edits the cluster.
-pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+/// Returns the bar. `has_field` says that a value is typed on the process's own card.
+pub fn process_bar(
+    page: &Page,
+    dispatch: &Dispatch,
+    id: ProcessId,
+    has_field: bool,
+) -> SelectionBar {
     let session = page.session.borrow();
     let run = session.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let Some(process) = cluster.process(id) else {
-        return Html::default();
+        return SelectionBar::default();
     };
     let spec = setup.spec(id);
-    let name = &card_name(setup, id);
-    let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
-    let remove = Action::Cluster(ClusterAction::Remove(id));
-    let can_edit = has_tools() && (page.embed.is_none() || page.is_sandbox());
-    let is_server = spec.roles.acceptor && page.changes_through_log();
+    // The bar offers what is possible now. A lesson has no ⋯, so there it offers all of that.
+    let (mut usual, mut rest) = (Vec::new(), Vec::new());
+    for (label, command) in Active::actions(setup, cluster, id) {
+        let is_usual =
+            cluster.check(&command).is_ok() && (usual.len() < 2 || page.is_lesson_screen());
+        let list = if is_usual { &mut usual } else { &mut rest };
+        list.push(action(cluster, dispatch, command, label));
+    }
+    if page.embed.is_none() {
+        usual.push((PARTS.card.see_as)(page, run, dispatch, id));
+    }
+    let is_asked_here = page.is_sandbox()
+        || Page::PROPOSES_OUTSIDE_SANDBOX
+        || page.profile().input.is_sequence && page.embed.is_none();
+    let has_form = spec.roles.can_be_asked()
+        && page.takes_proposals()
+        && is_asked_here
+        && !(has_field && spec.roles.proposer);
+    SelectionBar {
+        name: shorten(&spec.name, NAME_LIMIT),
+        heading: html! { if has_form { { propose_form(page, dispatch, id) } } },
+        usual: usual.into_iter().collect(),
+        rest: Some(html! {
+            <>
+                // A client's replies are shown in its timeline instead.
+                if !spec.roles.client { <div class="condition">{ (PARTS.card.condition)(setup, cluster, id, process) }</div> }
+                { for rest }
+                if page.is_sandbox() { { edits(page, dispatch, id) } }
+            </>
+        }),
+    }
+}
+
+/// Draws the actions that only the sandbox has.
+fn edits(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
+    let session = page.session.borrow();
+    let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
+    let (spec, name) = (setup.spec(id), &card_name(setup, id));
+    let is_member = spec.roles.acceptor && page.changes_through_log();
+    let has_lost_state = cluster.process(id).is_some_and(Process::has_lost_state);
     let peers = peers(setup, cluster, id);
+    let links = |&other: &ProcessId| html! { <div class="link">{ for link_actions(setup, cluster, dispatch, (id, other)) }</div> };
     html! {
-        <section class="card inspector" aria-labelledby="inspector-title">
-            <header>
-                <h2 id="inspector-title" translate="no">{ shorten(&spec.name, NAME_LIMIT) }</h2>
-                { close_button(t!("Close the card of {name}").into(), close) }
-            </header>
-            // A client has no state to list here. Its replies are shown in its timeline instead.
-            if !spec.roles.client { { (PARTS.card.condition)(setup, cluster, id, process) } }
-            // A proposer or a client gets a form to propose a value or send a command.
-            if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || Page::PROPOSES_OUTSIDE_SANDBOX || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
-            <div class="actions">
-                { process_actions(setup, cluster, dispatch, id) }
-                if page.embed.is_none() { { (PARTS.card.see_as)(page, run, dispatch, id) } }
-                if can_edit && is_server { { membership_actions(cluster, dispatch, id, name) } }
-                else if can_edit { { button(dispatch, remove, None, t!("Remove {name}").into(), None) } }
-            </div>
-            if can_edit && is_server && process.has_lost_state() && cluster.quorums().is_acceptor(id) {
+        <>
+            if spec.roles.acceptor { { (PARTS.card.amnesia)(setup, cluster, dispatch, id) } }
+            if !peers.is_empty() {
+                <details><summary>{ t!("Links") }</summary>{ for peers.iter().map(links) }</details>
+            }
+            // A client is not a server, and cannot become one.
+            if !spec.roles.client && (PARTS.card.edits_roles)(page) { { roles(dispatch, id, spec.roles) } }
+            <Rename {id} name={spec.name.to_string()} dispatch={dispatch.clone()} />
+            if is_member && has_lost_state && cluster.quorums().is_acceptor(id) {
                 <p class="nothing">{ t!("It has lost promises or votes, so it is unsafe under this name. Replace it with a new server.") }</p>
             }
-            if can_edit {
-                // A client is not a server, and cannot become one.
-                if !spec.roles.client && (PARTS.card.edits_roles)(page) { { roles(dispatch, id, spec.roles) } }
-                if spec.roles.acceptor { { (PARTS.card.amnesia)(setup, cluster, dispatch, id) } }
-                if !peers.is_empty() {
-                    <details>
-                        <summary>{ t!("Links") }</summary>
-                        { for peers.iter().map(|&other| link_actions(page, dispatch, (id, other))) }
-                    </details>
-                }
-                // The key gives each process its own field, so that a name typed for one does not carry over to
-                // another.
-                <Rename key={id.0} {id} name={spec.name.to_string()} dispatch={dispatch.clone()} />
+            if is_member {
+                { membership_actions(cluster, dispatch, id, name) }
+            } else {
+                { button(dispatch, Action::Cluster(ClusterAction::Remove(id)), None, t!("Remove {name}").into(), None) }
             }
-        </section>
+        </>
     }
 }
 
@@ -113,19 +139,19 @@ fn roles(dispatch: &Dispatch, id: ProcessId, now: Roles) -> Html {
         });
         let title = last.then_some(t!("A process needs at least one role"));
         html! {
-            <label class="check" {title}>
-                <input type="checkbox" checked={has} disabled={last} {onchange} />
+            <label class="role" {title}>
                 <span>{ label }</span>
+                <input type="checkbox" class="toggle" checked={has} disabled={last} {onchange} />
             </label>
         }
     };
     html! {
-        <fieldset>
-            <legend>{ t!("Roles") }</legend>
+        <details>
+            <summary>{ t!("Roles") }</summary>
             { role(t!("proposer"), now.proposer, |roles, proposer| Roles { proposer, ..roles }) }
             { role(t!("acceptor"), now.acceptor, |roles, acceptor| Roles { acceptor, ..roles }) }
             { role(t!("learner"), now.learner, |roles, learner| Roles { learner, ..roles }) }
-        </fieldset>
+        </details>
     }
 }
 
@@ -133,8 +159,11 @@ const NAME_FIELD: &str = ".rename input";
 
 /// Opens the form that renames the selected process, if its card has one, and focuses its field.
 pub fn start_renaming() {
-    if let Some(summary) = find::<HtmlElement>(".rename:not([open]) summary") {
-        summary.click();
+    for closed in [
+        ".rest:not([open]) > summary",
+        ".rename:not([open]) > summary",
+    ] {
+        find::<HtmlElement>(closed).inspect(|summary| summary.click());
     }
     start_typing(NAME_FIELD);
 }

@@ -1,9 +1,7 @@
-//! Positions the *card*, which is the popover of the selected process, network link or message, beside that item. The
-//! *stage* is the picture of the cluster.
+//! Positions the bar of the selected process, network link or message next to that item.
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -12,8 +10,8 @@ use crate::view::address::Controls;
 use crate::view::area::Area;
 use crate::view::geometry::{Point, within};
 
-use super::cards::{link_card, message_card};
-use super::inspector::inspector;
+use super::cards::{link_bar, message_bar};
+use super::inspector::process_bar;
 use crate::app::browser::dom::{closest, find, set_lengths, window_size};
 use crate::app::browser::focus::{after_rendering, focus_stage};
 use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
@@ -21,23 +19,24 @@ use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 /// The gap between the card and the selected item, and between the card and the edge of the window, in pixels.
 const GAP: f64 = 10.0;
 
-/// Draws the card, if something is selected. `anchor` is the selection's area on the stage.
-pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
+/// Draws the card, if something is selected. `anchor` is the selection's area on the stage, and `has_fields`
+/// says that values are typed on the stage.
+pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>, has_fields: bool) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
     let Some(item) = page.stage.selected.filter(|_| is_shown) else {
         return Html::default();
     };
-    let card = match item {
-        StageItem::Process(id) => inspector(page, dispatch, id),
-        StageItem::Message(id) => message_card(page, dispatch, id),
-        StageItem::Link(one, other) => link_card(page, dispatch, one, other),
+    let bar = match item {
+        StageItem::Process(id) => process_bar(page, dispatch, id, has_fields),
+        StageItem::Message(id) => message_bar(page, dispatch, id),
+        StageItem::Link(one, other) => link_bar(page, dispatch, one, other),
     };
-    html! { <Popover {item} {anchor} {card} dispatch={dispatch.clone()} /> }
+    // The key closes ⋯ for each new selection.
+    html! { <Popover key={format!("{item:?}")} {anchor} card={bar.draw(page)} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct PopoverProps {
-    item: StageItem,
     anchor: Option<Area>,
     card: Html,
     dispatch: Dispatch,
@@ -57,13 +56,16 @@ fn Popover(props: &PopoverProps) -> Html {
     };
     {
         let position = position.clone();
-        use_effect_with((props.item, anchor), move |_| {
+        use_effect(move || {
             position();
         });
     }
     // Runs after a key or a click that may close the card. If the card closes, the focus goes to the stage or, for a
     // keyboard user, back to the selected item.
-    let resize = position.clone();
+    let ontoggle = {
+        let position = position.clone();
+        Callback::from(move |_: Event| _ = position())
+    };
     let after = Rc::new(move |by_keys: bool| {
         let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
         // The node of a message is replaced when it loses the selection, so remember its id.
@@ -98,79 +100,60 @@ fn Popover(props: &PopoverProps) -> Html {
         // A click with `detail` 0 comes from a key.
         if closest(&event, "button").is_some() {
             after(event.detail() == 0);
-        } else if closest(&event, "summary").is_some() {
-            // A section is about to expand or collapse, so position the card again afterward.
-            let position = resize.clone();
-            Timeout::new(0, move || {
-                position();
-            })
-            .forget();
         }
     });
-    html! { <div ref={node} class="popover" {onkeydown} {onclick}>{ props.card.clone() }</div> }
+    html! { <div ref={node} class="popover" {onkeydown} {onclick} {ontoggle}>{ props.card.clone() }</div> }
 }
 
-/// Puts the card beside the selected item, or below or above it in a narrow window. An `Area` is a center with half a
-/// width and half a height.
-fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
-    let on_screen = |element: &Element| {
-        let rect = element.get_bounding_client_rect();
-        let (w, h) = (rect.width() / 2.0, rect.height() / 2.0);
-        let at = Point {
-            x: rect.left() + w,
-            y: rect.top() + h,
-        };
-        Area { at, w, h }
-    };
-    let stage = on_screen(&find("svg.stage")?);
-    let Area { at, w, h } = match anchor {
-        Some(area) => Area {
-            at: Point {
-                x: area.at.x + stage.at.x - stage.w,
-                y: area.at.y + stage.at.y - stage.h,
-            },
-            ..area
+/// Puts the bar above the selected item, or below it if there is no room. An `Area` is a center with half a width and
+/// half a height.
+fn place(bar: &HtmlElement, anchor: Option<Area>) -> Option<()> {
+    let stage = find::<Element>("svg.stage")?.get_bounding_client_rect();
+    let middle = Area {
+        at: Point {
+            x: stage.width() / 2.0,
+            y: stage.height() / 2.0,
         },
-        None => Area {
-            w: 0.0,
-            h: 0.0,
-            ..stage
-        },
+        w: 0.0,
+        h: 0.0,
     };
+    let Area { at, h, .. } = anchor.unwrap_or(middle);
+    let (x, y) = (stage.left() + at.x, stage.top() + at.y);
     let (width, height) = window_size();
-    // Keep the card off a lesson's caption beside the stage.
-    let caption = find::<Element>(".side .story")
-        .map(|card_element| card_element.get_bounding_client_rect().left());
-    let width = caption.filter(|left| *left > stage.at.x).unwrap_or(width);
-    // Keep the card below the toolbar.
-    let ceiling = find::<Element>(".toolbar")
-        .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())
-        + GAP;
-    set_lengths(card, &[("max-height", height - ceiling - GAP)]);
-    let card_area = on_screen(card);
-    let (wide, high) = (2.0 * card_area.w, 2.0 * card_area.h);
-    let (right, left) = (at.x + w + GAP, at.x - w - GAP - wide);
-    let (below, above) = (at.y + h + GAP, at.y - h - GAP - high);
-    // Keep the card above the playback controls below the stage, if it fits there.
-    let floor = (stage.at.y + stage.h + 60.0).min(height - GAP);
-    // Try the right side, then the left, then below, and then above.
-    let (x, y) = match () {
-        () if right + wide < width => (right, at.y - 40.0),
-        () if left > 0.0 => (left, at.y - 40.0),
-        () if below + high < floor || above < ceiling => (at.x - card_area.w, below),
-        () => (at.x - card_area.w, above),
+    let (wide, high) = (
+        f64::from(bar.offset_width()),
+        f64::from(bar.offset_height()),
+    );
+    let left = within(
+        x - wide / 2.0,
+        GAP,
+        stage.right().max(wide + 2.0 * GAP).min(width) - wide - GAP,
+    );
+    let above = y - h - GAP - high;
+    let top = if above >= stage.top().max(0.0) {
+        above
+    } else {
+        y + h + GAP
     };
-    let lengths = [
-        ("left", within(x, GAP, width - wide - GAP)),
-        (
-            "top",
-            within(
-                y,
-                ceiling,
-                if y == below { height - GAP } else { floor } - high,
-            ),
-        ),
-    ];
-    set_lengths(card, &lengths);
+    let top = within(top, GAP, height - high - GAP);
+    set_lengths(bar, &[("left", left), ("top", top)]);
+    // The rest opens on the side of the bar that has more room, and scrolls if that is too little.
+    if let Some(rest) = find::<HtmlElement>(".popover .rest[open] > div") {
+        let (over, under) = (top - GAP, height - top - high - GAP);
+        set_lengths(&rest, &[("max-height", over.max(under) - GAP)]);
+        let (rest_wide, rest_high) = (
+            f64::from(rest.offset_width()),
+            f64::from(rest.offset_height()),
+        );
+        let top = if under >= over {
+            top + high + 4.0
+        } else {
+            top - rest_high - 4.0
+        };
+        set_lengths(
+            &rest,
+            &[("left", (left + wide - rest_wide).max(GAP)), ("top", top)],
+        );
+    }
     Some(())
 }

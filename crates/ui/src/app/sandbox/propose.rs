@@ -1,15 +1,20 @@
 //! The field for a value to propose: on the proposer itself, and in its *card*, the popover that opens when it is
 //! selected. The *stage* is the picture of the cluster.
 
+use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
+use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::view::area::Area;
+
+/// Half the width, in pixels, from which a value field has room for the word on its button.
+const ROOM_FOR_LABEL: f64 = 58.0;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
 /// their only way to propose.
@@ -22,10 +27,10 @@ pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
         None => submit(dispatch, id, !input.is_sequence),
     };
     html! {
-        <form class="propose actions" {onsubmit} aria-label={t!("Propose a value")}>
+        <form class="propose" {onsubmit} aria-label={t!("Propose a value")}>
             <input type="text" aria-label={translate(input.label)} autocomplete="off" spellcheck="false" enterkeyhint="go" placeholder={translate(input.placeholder)}
                 value={page.draft(id).to_owned()} oninput={draft(dispatch, id)} />
-            <button type="submit" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ t!("Propose") }</button>
+            <button type="submit" class="primary" aria-disabled={obstacle.is_some().to_string()} aria-describedby="propose-why">{ t!("Propose") }</button>
             <p id="propose-why" class="why" aria-live="polite">{ obstacle }</p>
         </form>
     }
@@ -73,10 +78,13 @@ pub struct ValueFieldProps {
     pub is_valid: bool,
     /// Whether the proposer has no value to show. Otherwise that value shows through until the user types.
     pub is_idle: bool,
+    /// Whether the proposer is selected, which sends typing here.
+    pub is_selected: bool,
     pub dispatch: Dispatch,
 }
 
-/// The input field on a proposer. Enter, like Play, proposes the values of all fields together.
+/// The input field on a proposer. Enter, like Play, proposes the values of all fields together, and its
+/// button only this one.
 #[component]
 pub fn ValueField(props: &ValueFieldProps) -> Html {
     let ValueFieldProps { id, dispatch, .. } = props;
@@ -101,16 +109,32 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         event.target_unchecked_into::<HtmlInputElement>().select()
     });
     let is_wrong = !props.is_valid && !props.text.is_empty();
-    let placeholder = if props.area.w < 50.0 {
-        t!("Value")
-    } else {
-        t!("Type a value")
+    let onclick = {
+        let (id, dispatch, node) = (*id, dispatch.clone(), node.clone());
+        Callback::from(move |_: MouseEvent| {
+            let form = node.cast::<HtmlElement>();
+            match form.and_then(|form| form.query_selector("input:placeholder-shown").ok()?) {
+                Some(empty) => drop(empty.unchecked_into::<HtmlElement>().focus()),
+                None => {
+                    focus_stage();
+                    dispatch.dispatch(Action::Cluster(ClusterAction::ProposeAlone(id)));
+                }
+            }
+        })
     };
+    let is_vacant = props.is_idle || !props.text.is_empty();
+    let class = classes!(
+        is_vacant.then_some("vacant"),
+        props.is_selected.then_some("selected")
+    );
     html! {
-        <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, !is_wrong)}>
+        <form ref={node} {class} onsubmit={submit(dispatch, *id, !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
-                title={t!("Type a value and press Enter")} {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false"
+                title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
+            <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} title={t!("Propose")} {onclick}>
+                if props.area.w < ROOM_FOR_LABEL { { icon(icondata_lu::LuSendHorizontal) } } else { { t!("Propose") } }
+            </button>
         </form>
     }
 }

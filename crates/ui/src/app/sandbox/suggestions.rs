@@ -6,10 +6,9 @@ use crate::app::browser::focus::focus_soon;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{plain_button, press};
-use crate::base::t;
 
 /// Draws a button for each labeled action.
-pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
+pub fn suggestions(_: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
     let offer = |(label, action): (String, Action)| {
         // The button is about to disappear. Focus the next step of building a cluster, or else Play.
         let next = match action {
@@ -25,16 +24,7 @@ pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)
         });
         plain_button(label.into(), onclick)
     };
-    // If the switch for chaos (random faults) is hidden in the menu, nothing else shows that chaos is on, so offer to
-    // stop it here.
-    let stop = (page.has_chaos(page.session.borrow().run()) && !page.has_chaos_switch_in_view())
-        .then(|| {
-            (
-                t!("Stop chaos").into(),
-                Action::Cluster(ClusterAction::SetChaos(false)),
-            )
-        });
-    moves.into_iter().chain(stop).map(offer).collect()
+    moves.into_iter().map(offer).collect()
 }
 
 /// Draws what the user's last step did. Screen readers hear that from the page's announcements instead.

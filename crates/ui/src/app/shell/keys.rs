@@ -14,15 +14,16 @@ use crate::simulation::{Command, Roles};
 
 use crate::app::browser::dom::{closest, root};
 use crate::app::browser::focus::{VALUE_FIELD, focus_soon, focus_stage, start_typing};
+use crate::app::dock::palette::NEW_VALUE_FIELD;
+use crate::app::dock::{focus_first_target, toggle_tool};
 use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
+use crate::app::stage::{ZOOM_STEP, zoom};
 use crate::app::state::{
     Action, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, Editing, HistoryAction,
     LessonAction, Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
-use crate::app::toolbar::palette::NEW_VALUE_FIELD;
-use crate::app::toolbar::tools::{ZOOM_STEP, zoom};
 use crate::app::widgets::dialog;
 use crate::view::address::Controls;
 
@@ -56,7 +57,10 @@ pub const KEYS: [(&str, &str); 19] = [
         "Tab",
         mark!("focus a process, or a message while paused, and then:"),
     ),
-    ("Enter", mark!("open its card; Escape closes it")),
+    (
+        "Enter",
+        mark!("select it, or apply the active tool; Escape cancels"),
+    ),
     (
         mark!("Arrows"),
         mark!("move it; hold Shift for larger steps"),
@@ -159,7 +163,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     event.prevent_default();
     // Move the focus to what the key opens or adds.
     match key.as_str() {
-        "x" => focus_soon(".sides button"),
+        "x" => focus_first_target(),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
             focus_soon(NEW_VALUE_FIELD)
         }
@@ -253,8 +257,7 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "o" => add(Roles::PROPOSER),
         "a" => add(Roles::ACCEPTOR),
         "l" => add(Roles::LEARNER),
-        "x" if page.stage.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Drag)),
-        "x" => Action::View(ViewAction::SetTool(Tool::Partition)),
+        "x" => toggle_tool(page, Tool::Partition),
         "m" => possible(Command::Heal { link: None })?,
         "h" => toggle_manual_delivery(page),
         "+" | "=" => zoom(page, ZOOM_STEP),
@@ -270,10 +273,9 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "4" => Action::View(ViewAction::ShowTab(Tab::State)),
         "?" => dialog::open(Dialog::Help),
         "Escape" if page.side_by_side().is_some() => Action::Compare(CompareAction::Close),
-        "Escape" if page.stage.tool == Tool::Partition => {
-            Action::View(ViewAction::SetTool(Tool::Drag))
-        }
+        "Escape" if page.stage.tool != Tool::Drag => Action::View(ViewAction::SetTool(Tool::Drag)),
         "Escape" if page.stage.selected.is_some() => Action::View(ViewAction::Select(None)),
+        "Escape" if page.tab().is_some() => Action::View(ViewAction::ClosePanel),
         _ => return None,
     })
 }

@@ -10,6 +10,7 @@ use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
+use crate::app::dock::{dock, prompt::prompt};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::import::files::use_pasting;
 use crate::app::lessons::card::lesson_card;
@@ -18,17 +19,16 @@ use crate::app::log_table::legend::legend;
 use crate::app::log_table::{TablePlace, log_stage::stage_of, use_table_place};
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
-use crate::app::panels::panel::{OpenPanel, Panel, use_one_panel, use_panel};
-use crate::app::panels::settings::settings;
 use crate::app::panels::spoken_messages::spoken_messages;
-use crate::app::panels::tabs::tabs;
+use crate::app::panels::tabs::Panel;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
-use crate::app::sandbox::partition::partition_bar;
-use crate::app::state::{Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, enable_tools};
-use crate::app::timeline::Timeline;
+use crate::app::state::{
+    Action, Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, ViewAction, enable_tools,
+};
+use crate::app::timeline::{Timeline, chart};
 use crate::app::use_session;
 use crate::base::t;
 
@@ -50,10 +50,9 @@ fn App(props: &AppProps) -> Html {
     let Extras { before, after } = use_session(&page, wanted);
     let painter = use_playback(&page);
     let svg = use_node_ref();
-    let panel = use_panel(&page);
+    let (starts_check, oncheck) = use_immediate_check(&page);
     let place = use_table_place(&page);
     let dispatch = page.dispatcher();
-    use_one_panel(&page, &panel, &dispatch);
     let alone = page.embed.is_none();
     use_presentation_keys(&page);
     use_full_screen(page.teaching.presents, &dispatch);
@@ -69,9 +68,9 @@ fn App(props: &AppProps) -> Html {
         };
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg, place);
-    let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
     let around = html! { <HostBridge page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
+        let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
         return html! {
             <>
                 if snapshot.unavailable.is_none() { { before } }
@@ -84,34 +83,32 @@ fn App(props: &AppProps) -> Html {
         return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
-    let table = (place == TablePlace::SideColumn && snapshot.shows_ballots())
-        .then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
+    let has_table = place == TablePlace::SideColumn
+        && snapshot.shows_ballots()
+        && snapshot.tab() != Some(Tab::Ballots);
+    let table = has_table.then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
+    let stage = snapshot
+        .previewed_view()
+        .map_or(stage, |view| chart(&snapshot.playback(), view));
 
     html! {
         <>
-            { header(&snapshot, &dispatch, &panel, wanted.theme, &svg) }
+            { header(&snapshot, &dispatch, wanted.theme) }
             { before }
-            <main class={screen_classes(&snapshot)}>
-                <div class="theatre">
-                    { (PARTS.stage.experiments)(&snapshot, &dispatch) }
-                    { (PARTS.stage.banner)(&snapshot) }
-                    { notices(&snapshot, &dispatch) }
-                    { note_aloud(&snapshot) }
-                    { stage }
-                    { (PARTS.stage.status)(&snapshot, &dispatch) }
-                    { partition_bar(&snapshot, &dispatch) }
-                    { legend(&snapshot, &dispatch, place) }
-                </div>
+            <main class={screen_classes(&snapshot)} data-tab={snapshot.tab().map(Tab::name)}>
+                if builds { { dock(&snapshot, &dispatch, &svg) } }
+                { theatre(&snapshot, &dispatch, stage, place) }
                 <div class="bottom">
                     if snapshot.lists_next_actions() {
                         <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     } else if snapshot.will_list_next_actions() { <div class="acts-room" /> }
-                    if snapshot.shows_diagram() { { timeline } }
                     // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
-                { side(&snapshot, &dispatch, &panel, table) }
-                if builds && !snapshot.panels.details { { spoken_messages(&snapshot) } }
+                { side(&snapshot, &dispatch, &oncheck, table) }
+                <Panel page={snapshot.clone()} {dispatch} {painter} {starts_check} />
+                // The tab Messages has a visible list.
+                if (builds || snapshot.tab().is_some()) && snapshot.tab() != Some(Tab::Messages) { { spoken_messages(&snapshot) } }
             </main>
             { after }
             { around }
@@ -119,35 +116,62 @@ fn App(props: &AppProps) -> Html {
     }
 }
 
+/// Returns whether the model checker is to start at once, and the handler that opens it in that way.
+#[hook]
+fn use_immediate_check(page: &UseReducerHandle<Page>) -> (bool, Callback<MouseEvent>) {
+    let is_wanted = use_state_eq(|| false);
+    let (reset, set, dispatch) = (is_wanted.setter(), is_wanted.setter(), page.dispatcher());
+    use_effect_with(page.tab() == Some(Tab::Check), move |&is_open| {
+        if !is_open {
+            reset.set(false);
+        }
+    });
+    let oncheck = Callback::from(move |_| {
+        set.set(true);
+        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Check)));
+    });
+    (*is_wanted, oncheck)
+}
+
 /// Returns the classes that select a screen's layout.
 fn screen_classes(page: &Page) -> Classes {
-    let screen = if page.screen == Screen::Build {
-        "builds"
-    } else {
-        "tells"
-    };
+    if page.screen == Screen::Build {
+        return classes!("middle", "builds", PARTS.side.class);
+    }
     classes!(
         "middle",
-        screen,
-        PARTS
-            .stage
-            .screen_class
-            .filter(|_| !page.profile().has_panel)
+        "tells",
+        (!page.profile().has_panel).then_some("stage-first")
     )
 }
 
-/// Draws the column beside the stage: a lesson, challenge or trace, the panels that the user opened, and the `table`.
-fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>) -> Html {
+/// Draws the stage, with what is said about it.
+fn theatre(page: &Page, dispatch: &Dispatch, stage: Html, place: TablePlace) -> Html {
+    html! {
+        <div class="theatre">
+            { (PARTS.stage.experiments)(page, dispatch) }
+            { (PARTS.stage.banner)(page) }
+            { notices(page, dispatch) }
+            { note_aloud(page) }
+            { stage }
+            { prompt(page, dispatch) }
+            { (PARTS.stage.status)(page, dispatch) }
+            { legend(page, dispatch, place) }
+        </div>
+    }
+}
+
+/// Draws the cards beside the stage: a lesson, a challenge or a trace, and the `table`.
+fn side(
+    page: &Page,
+    dispatch: &Dispatch,
+    oncheck: &Callback<MouseEvent>,
+    table: Option<Html>,
+) -> Html {
     let builds = page.screen == Screen::Build;
-    let details = if builds {
-        page.panels.details
-    } else {
-        panel.is(Panel::Details)
-    };
     let is_editing = builds && page.notes.is_editing;
     // A run with the user's own notes gets a card even if no note is shown, to warn when their events no longer happen.
     let has_card = page.challenge.is_some()
-        || builds && page.panels.text
         || is_editing
         || page.shows_notes()
         || builds && page.own_narration().is_some()
@@ -158,34 +182,22 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
         } else {
             page.is_experiment()
         };
-    if !details
-        && !has_card
-        && table.is_none()
-        && panel.get().is_none_or(|open| open == Panel::Details)
-    {
+    if !has_card && table.is_none() {
         return Html::default();
     }
-    let shows_notes = match page.is_narrated() {
-        true => has_card,
+    let shows_notes = if page.is_narrated() {
+        has_card
+    } else {
         // A validated trace gets no second card for its notes, because the card with the result already has their text.
-        false => page
-            .validation()
-            .is_none_or(|trace| trace.scenario.is_none()),
+        page.validation()
+            .is_none_or(|trace| trace.scenario.is_none())
     };
-    let close = panel.close();
-    let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
-        <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label={t!("Details")}>
-            { (PARTS.side.cards)(page, dispatch, &proves) }
+        <aside class="side" aria-label={t!("About this run")}>
+            { (PARTS.side.cards)(page, dispatch, oncheck) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }
-            { match open {
-                None | Some(Panel::Details) => Html::default(),
-                Some(Panel::Settings) => settings(page, dispatch, &close),
-                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => (PARTS.side.checker)(page, dispatch, open == Some(Panel::Proof), close),
-            } }
-            if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
-            // An `Option` would change the number of children, and Yew would then replace the focused panel.
+            // An `Option` would change the number of children, and Yew would then replace the focused card.
             { table.unwrap_or_default() }
         </aside>
     }

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::root;
 use crate::app::browser::storage::{read, write};
+use crate::app::widgets::buttons::IconButton;
 use crate::base::t;
 use crate::view::address::THEMES;
 
@@ -46,13 +47,11 @@ pub fn Theme(props: &ThemeProps) -> Html {
         "dark" => t!("Theme: dark"),
         _ => t!("Theme: auto"),
     };
-    html! {
-        <button type="button" class="icon" title={name} aria-label={name} {onclick}>
-            <svg class="icon" viewBox="0 0 20 20" aria-hidden="true">
-                <circle cx="10" cy="10" r="7" fill="none" /><path d="M10 3a7 7 0 0 1 0 14z" stroke="none" />
-            </svg>
-        </button>
-    }
+    let button = IconButton {
+        class: "theme",
+        ..IconButton::new(icondata_lu::LuSunMoon, name)
+    };
+    button.draw(onclick)
 }
 
 /// The props of [`Theme`].

@@ -30,6 +30,8 @@ use super::drag::{Positions, on_stage};
 const SLACK: f64 = 5.0;
 /// A message that is dragged more pixels than this is dropped from the network.
 const FLICK: f64 = 44.0;
+/// The tool that drops a message takes the nearest one within this many pixels.
+const REACH: f64 = 80.0;
 /// The duration of a long press, which opens a card, in milliseconds.
 const LONG: u32 = 550;
 
@@ -154,7 +156,7 @@ impl Stage {
                 ..Gesture::default()
             };
         }
-        if gesture.pointers.is_empty() && gesture.item.is_some() && !is_partitioning {
+        if gesture.pointers.is_empty() && gesture.item.is_some() && self.tool == Tool::Drag {
             gesture.flicked = flight
                 .filter(|_| self.is_manual)
                 .and_then(|flight| place_of(&flight));
@@ -290,9 +292,15 @@ impl Stage {
 
     /// Returns the node of the message under the pointer. Touch targets overlap, so the nearest one wins.
     fn flight(&self, event: &MouseEvent) -> Option<Element> {
+        if self.tool == Tool::Drop {
+            let near = self.painter.nearest(on_stage(&self.svg, event), REACH);
+            return closest(event, ".label")
+                .and_then(|_| closest(event, "[data-flight]"))
+                .or(near);
+        }
         let hit = closest(event, "[data-flight]")?;
-        let nearest =
-            closest(event, ".touch").and_then(|_| self.painter.nearest(on_stage(&self.svg, event)));
+        let nearest = closest(event, ".touch")
+            .and_then(|_| self.painter.nearest(on_stage(&self.svg, event), f64::MAX));
         Some(nearest.unwrap_or(hit))
     }
 

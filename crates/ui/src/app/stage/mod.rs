@@ -10,6 +10,7 @@ mod background;
 pub(super) mod canvas;
 pub(super) mod drag;
 pub(super) mod flights;
+mod glide;
 mod overlays;
 pub(crate) mod plans;
 
@@ -48,9 +49,19 @@ use canvas::{Listeners, Motion, stage_classes, use_layers};
 use drag::use_drag;
 pub use drag::{Positions, on_stage};
 use flights::MAX_DRAWN_MESSAGES;
+use glide::use_glide;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
+
+/// The zoom factor of one button or key press.
+pub const ZOOM_STEP: f64 = 1.4;
+
+/// Returns the action that zooms by this factor around the center.
+pub fn zoom(page: &Page, by: f64) -> Action {
+    let center = Point { x: 0.5, y: 0.5 };
+    Action::View(ViewAction::SetView(page.stage.view.zoomed(by, center)))
+}
 
 /// The props of [`Stage`].
 #[derive(Clone, Properties, PartialEq)]
@@ -100,9 +111,12 @@ pub fn Stage(props: &StageProps) -> Html {
     moment.shows_only_cited = frame.has_ring()
         && page.shown_by_note().is_some()
         && !page.subject_of_caption(run).is_empty();
-    if let Some((id, place)) = drag.dragged(run.id()) {
+    let dragged = drag.dragged(run.id());
+    if let Some((id, place)) = dragged {
         layout.drag(id, place);
     }
+    let glides = page.is_sandbox() && dragged.is_none() && size != Frame::UNMEASURED;
+    let is_gliding = use_glide(&mut layout, setup, glides);
     let positions = Positions::of(page, std::mem::take(&mut layout.places).into());
     let placement = layout.placement(page.subject_of_caption(run));
     let figures = placement.figures;
@@ -129,7 +143,11 @@ pub fn Stage(props: &StageProps) -> Html {
     painter.0.network.set(run.cluster().network());
     let layers = use_layers(&scene, placement, &painter.0, motion, listeners);
     let recalled = use_recalled(&painter.0);
-    let class = classes!(stage_classes(frame, &scene), looks(page, run));
+    let class = classes!(
+        stage_classes(frame, &scene),
+        looks(page, run),
+        is_gliding.then_some("gliding")
+    );
     html! {
         <>
         // The stage takes the focus when the focused element disappears, but it is not a tab stop.
@@ -148,7 +166,7 @@ pub fn Stage(props: &StageProps) -> Html {
         </svg>
         <div class="value-fields" onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
             oncontextmenu={background.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
-        { popover(page, dispatch, anchor) }
+        { popover(page, dispatch, anchor, overlays::has_fields(page, run, frame)) }
         </>
     }
 }
@@ -363,6 +381,8 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
 fn tool_class(page: &Page) -> &'static str {
     match page.stage.tool {
         Tool::Drag => "hand",
-        Tool::Partition => "parts",
+        Tool::Crash => "targets-processes",
+        Tool::Drop => "targets-messages",
+        Tool::Partition => "targets-processes parts",
     }
 }

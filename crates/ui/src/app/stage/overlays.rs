@@ -7,18 +7,28 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::app::sandbox::propose::ValueField;
-use crate::app::state::{Dispatch, Editing, Page};
+use crate::app::state::{Dispatch, Editing, Page, StageItem};
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::simulation::{Cluster, Process};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::face::{Tint, card};
+use crate::view::frame::Frame;
 use crate::view::geometry::Point;
 use crate::view::scene::Scene;
 
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
+
+/// Returns whether values are typed on the proposers' cards. Commands for a log are typed in the selection's bar.
+pub(super) fn has_fields(page: &Page, run: &Run, frame: Frame) -> bool {
+    frame.cards().is_some()
+        && !page.profile().input.is_sequence
+        && page.is_sandbox()
+        && page.takes_proposals()
+        && !run.cluster().is_scripted()
+}
 
 /// Draws an input field over the value slot of each proposer's card.
 pub(super) fn fields(
@@ -28,12 +38,12 @@ pub(super) fn fields(
     Placement { frame, figures, .. }: Placement,
     dispatch: &Dispatch,
 ) -> Html {
-    let Some(cards) = frame
-        .cards()
-        .filter(|_| page.is_sandbox() && page.takes_proposals() && !run.cluster().is_scripted())
-    else {
+    let Some(cards) = frame.cards() else {
         return Html::default();
     };
+    if !has_fields(page, run, frame) {
+        return Html::default();
+    }
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let field = |(id, process): (ProcessId, &Process)| {
         let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;
@@ -61,7 +71,7 @@ pub(super) fn fields(
         let is_idle = slot.tint == Tint::Nobody && cluster.planned_value(id).is_none();
         Some(html! {
             <ValueField key={&*spec.name} {id} owner={spec.name.to_string()} name={spec.shown()} {area} text={page.draft(id).to_owned()}
-                is_valid={page.proposal(id).is_ok()} {is_idle} dispatch={dispatch.clone()} />
+                is_valid={page.proposal(id).is_ok()} {is_idle} is_selected={page.stage.selected == Some(StageItem::Process(id))} dispatch={dispatch.clone()} />
         })
     };
     cluster.processes().filter_map(field).collect()

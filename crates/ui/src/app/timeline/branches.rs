@@ -8,6 +8,7 @@ use crate::app::parts::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::app::widgets::choice::Choice;
+use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::{Branch, Run, RunId, Session};
@@ -138,5 +139,5 @@ pub fn any_rule(dispatch: &Dispatch) -> Html {
 
 fn labelled(dispatch: &Dispatch, action: Action, name: String) -> Html {
     let onclick = press(dispatch, action, None);
-    html! { <button type="button" class="compares" aria-label={name} {onclick}>{ t!("Compare") }</button> }
+    html! { <button type="button" class="compares" aria-label={name} {onclick}>{ icon(icondata_lu::LuColumns2) }{ t!("Compare") }</button> }
 }

@@ -1,4 +1,4 @@
-//! The space-time diagram below the picture of the cluster, with its time cursor and the controls for the run's
+//! The space-time diagram, with its time cursor and the controls for the run's
 //! branches (its alternative histories). The *space-time diagram* has a horizontal lane for each process, and a line
 //! between two lanes for each message.
 
@@ -8,7 +8,6 @@ mod drawing;
 mod gestures;
 mod margin;
 mod panel;
-mod splitter;
 mod time_window;
 
 pub use branches::any_rule;

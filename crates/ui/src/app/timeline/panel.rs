@@ -34,19 +34,10 @@ use super::chart::{chart, chosen_view};
 use super::drawing::{find, highlighted, ticks};
 use super::gestures::Gestures;
 use super::margin::{ALL, Margin, filter};
-use super::splitter::{Splitter, use_height};
 use super::time_window::TimeWindow;
 
 /// The minimum height of a lane, in pixels, like the other heights here.
 const LEAST_LANE: f64 = 12.0;
-/// The height reserved for lanes. It is fixed, so that the stage does not shrink when a process is added.
-const LANES: f64 = 9.0 * LEAST_LANE;
-/// The height reserved for a chart.
-const CHART: f64 = 250.0;
-/// The height of the panel's controls.
-const BAR: f64 = 58.0;
-/// The height of the row of branches.
-const BRANCHES: f64 = 40.0;
 /// The height of the time axis.
 const AXIS: f64 = 18.0;
 
@@ -63,7 +54,6 @@ pub struct TimelineProps {
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let (playback, dispatch) = (use_throttled(&props.playback), &props.dispatch);
-    let (section, height) = (use_node_ref(), use_state_eq(|| None::<f64>));
     // The user's pick, and the author's view at that time. A change of that view overrides the pick.
     let picked = use_state_eq(|| None::<(View, Option<View>)>);
     let shared = playback.session.clone();
@@ -83,21 +73,6 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     } else {
         View::Sequence
     });
-    let branches = if run.branches().len() > 1 {
-        BRANCHES
-    } else {
-        0.0
-    };
-    let content = if view.is_diagram() {
-        CHART
-    } else {
-        top(run) + LANES + AXIS
-    };
-    use_height(&section, *height, content + BAR + branches);
-    let onheight = {
-        let height = height.setter();
-        use_callback((), move |now: f64, ()| height.set(Some(now)))
-    };
     let button = |it: View| {
         let picked = picked.setter();
         let onclick = Callback::from(move |_| picked.set(Some((it, authors))));
@@ -107,10 +82,9 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         .into_iter()
         .flatten();
     html! {
-        <section ref={section.clone()} class="timeline" aria-label={t!("Diagram")}>
-            <Splitter {section} {onheight} />
+        <section class="timeline" aria-label={t!("Diagram")}>
             <div class="bar">
-                <div class="views" role="group" aria-label={t!("View")}>{ for views.map(button) }</div>
+                <div class="segments" role="group" aria-label={t!("View")}>{ for views.map(button) }</div>
                 { branches::runs(&session, dispatch) }
                 { branches::compare(&session, dispatch) }
             </div>
@@ -268,7 +242,7 @@ fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
         start: window.start,
         across: (right - left).max(1.0) / window.span,
         top,
-        down: within(room / lanes.max(1) as f64, LEAST_LANE, 30.0),
+        down: within(room / lanes.max(1) as f64, LEAST_LANE, 56.0),
     }
 }
 

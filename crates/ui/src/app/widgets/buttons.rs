@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::history::RunId;
 use crate::simulation::{Cluster, Command, refusal};
 
+use super::icon::{Icon, icon};
 use crate::app::browser::focus::focus_soon;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
@@ -61,9 +62,61 @@ pub fn press(
     })
 }
 
-/// Draws a button's icon from SVG path data.
-pub fn shape_icon(d: &'static str) -> Html {
-    html! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg> }
+/// A button with an icon. The style sheet decides whether its label is visible.
+pub struct IconButton {
+    pub icon: Icon,
+    /// Its accessible name.
+    pub label: AttrValue,
+    pub class: &'static str,
+    /// Its tooltip, if that says more than the label.
+    pub hint: Option<AttrValue>,
+    /// Whether it is on, if it is a switch.
+    pub is_pressed: Option<bool>,
+    /// Why it is disabled.
+    pub off: Option<&'static str>,
+}
+
+impl IconButton {
+    /// Creates an enabled button that shows its label.
+    pub fn new(icon: Icon, label: impl Into<AttrValue>) -> Self {
+        Self {
+            icon,
+            label: label.into(),
+            class: "",
+            hint: None,
+            is_pressed: None,
+            off: None,
+        }
+    }
+
+    /// Creates an enabled button that shows only its icon.
+    pub fn bare(icon: Icon, label: impl Into<AttrValue>) -> Self {
+        Self {
+            class: "icon",
+            ..Self::new(icon, label)
+        }
+    }
+
+    /// Draws the button, which dispatches an action or says why it is disabled.
+    pub fn sending(self, dispatch: &Dispatch, action: Action) -> Html {
+        let onclick = press(dispatch, action, self.off);
+        self.draw(onclick)
+    }
+
+    /// Draws the button with its own handler.
+    pub fn draw(self, onclick: Callback<MouseEvent>) -> Html {
+        let title = self
+            .off
+            .map(AttrValue::from)
+            .or(self.hint)
+            .unwrap_or(self.label.clone());
+        html! {
+            <button type="button" class={self.class} aria-label={&self.label} {title} aria-disabled={self.off.is_some().to_string()}
+                aria-pressed={self.is_pressed.map(|is_pressed| is_pressed.to_string())} {onclick}>
+                { icon(self.icon) }<span>{ &self.label }</span>
+            </button>
+        }
+    }
 }
 
 /// Returns a click handler that shows a run, and opens the editor for its notes (captions).
@@ -88,5 +141,5 @@ pub fn plain_button(label: AttrValue, onclick: Callback<MouseEvent>) -> Html {
 
 /// Renders a button that shows a cross, and has `name` as its accessible name.
 pub fn close_button(name: AttrValue, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="icon" aria-label={name} {onclick}>{ "×" }</button> }
+    IconButton::bare(icondata_lu::LuX, name).draw(onclick)
 }

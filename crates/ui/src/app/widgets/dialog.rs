@@ -12,6 +12,7 @@ use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::rich_text::with_label;
 use crate::app::state::{Action, Build, Dialog, DialogAction, Dispatch, Page};
 use crate::app::widgets::buttons::close_button;
+use crate::app::widgets::icon::{Icon, icon};
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
 
@@ -29,6 +30,15 @@ impl Dialog {
             Self::Embed => mark!("Embed"),
             Self::Trace => "Your trace",
             Self::Help => mark!("Help"),
+        }
+    }
+
+    /// Returns the icon of the dialog's button.
+    fn icon(self) -> Option<Icon> {
+        match self {
+            Self::Share => Some(icondata_lu::LuShare2),
+            Self::Help => Some(icondata_lu::LuCircleHelp),
+            _ => None,
         }
     }
 
@@ -50,7 +60,7 @@ impl Dialog {
 }
 
 /// Draws the placeholder for content that a script loads on demand. The script removes it. If the script has run
-/// before, the placeholder is added after the content, and `sandbox.css` hides it.
+/// before, the placeholder is added after the content, and `share.css` hides it.
 pub fn loading_placeholder() -> Html {
     html! { <p class="nothing" role="status">{ t!("Loading… If nothing appears, close this and open it again.") }</p> }
 }
@@ -162,7 +172,11 @@ fn WithButton(props: &WithButtonProps) -> Html {
         <>
             if !props.hidden {
                 <button ref={button} type="button" class={format!("opens-{class}")} aria-haspopup="dialog" aria-label={full} {onclick}>
-                    if let Some(label) = &props.label { <span>{ label }</span>{ "▾" } } else { { name } }
+                    if let Some(label) = &props.label {
+                        <span>{ label }</span>{ icon(icondata_lu::LuChevronDown) }
+                    } else {
+                        { dialog.icon().map(icon) }<span>{ name }</span>
+                    }
                 </button>
             }
             // In browsers that support `closedby`, a click outside the dialog closes it.

@@ -4,15 +4,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement};
 use yew::prelude::*;
 
+use super::icon::icon;
 use crate::app::browser::dom::closest;
+use crate::base::t;
 
 /// The props of [`Menu`].
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    /// The accessible name of the menu's button.
-    pub label: &'static str,
-    /// The symbol on that button.
-    pub sign: &'static str,
     /// Additional classes.
     #[prop_or_default]
     pub class: Classes,
@@ -33,8 +31,8 @@ pub fn Menu(props: &MenuProps) -> Html {
     let close = {
         let open = open.setter();
         Callback::from(move |event: MouseEvent| {
-            // Stay open for zooming, which takes several presses, and for a click on a dropdown.
-            if closest(&event, "button").is_some() && closest(&event, "dialog, .zoom").is_none() {
+            // Stay open for the theme, which takes several presses, and for a click on a dropdown.
+            if closest(&event, "button").is_some() && closest(&event, "dialog, .theme").is_none() {
                 focus_opener(&event);
                 open.set(false);
             }
@@ -71,7 +69,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     });
     html! {
         <div class={classes!("menu", props.class.clone(), open.then_some("open"))} {onfocusout} {onkeydown}>
-            <button type="button" class="icon opener" aria-label={props.label} aria-expanded={open.to_string()} onclick={toggle} {onmousedown}>{ props.sign }</button>
+            <button type="button" class="icon opener" aria-label={t!("More")} aria-expanded={open.to_string()} onclick={toggle} {onmousedown}>{ icon(icondata_lu::LuEllipsis) }</button>
             // Pressing a button among the items closes the menu.
             <div class="items" tabindex="-1" onclick={close}>{ props.children.clone() }</div>
         </div>

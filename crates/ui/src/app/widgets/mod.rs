@@ -1,6 +1,7 @@
 //! Reusable pieces of markup: icons, buttons, dropdowns, menus, dialogs and cached drawings.
 
 pub mod buttons;
+pub mod calm;
 pub mod choice;
 pub mod dialog;
 pub mod drawing;

@@ -151,8 +151,6 @@ impl Editing for Page {
 impl Lessons for Page {
     const HAS_QUIZ: bool = true;
     const HAS_COURSE: bool = true;
-    const EVENTS_REPLACE_NOTES: bool = true;
-
     fn own_narration(&self) -> Option<Narration> {
         self.narration()
     }

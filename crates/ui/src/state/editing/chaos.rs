@@ -26,12 +26,6 @@ pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
 }
 
 impl Page {
-    /// Returns whether the toolbar has the chaos switch. If the toolbar offers three or more kinds of process, the
-    /// switch is in the menu instead, except in an embedded page, which has no menu.
-    pub fn has_chaos_switch_in_view(&self) -> bool {
-        self.profile().palette.len() < 3 || self.embed.is_some()
-    }
-
     /// Returns whether chaos is on in this run. Undo can return a run to manual delivery, which has no chaos.
     #[inline(always)]
     pub fn has_chaos(&self, run: &Run) -> bool {

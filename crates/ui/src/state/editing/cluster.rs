@@ -34,7 +34,8 @@ impl Page {
             // The small build for embeds, which has no tools, supports only the actions above.
             _ if !has_tools() => {}
             ClusterAction::Add(roles, place) => self.add(roles, place),
-            ClusterAction::ProposeDraft(id) => self.propose_draft(id),
+            ClusterAction::ProposeDraft(id) => self.propose_draft(id, self.prepared()),
+            ClusterAction::ProposeAlone(id) => self.propose_draft(id, vec![id]),
             ClusterAction::Remove(id) => self.remove(id),
             ClusterAction::Replace(id) => self.replace(id),
             ClusterAction::SetExtensions(extensions) => self.set_extensions(*extensions),
@@ -91,8 +92,8 @@ impl Page {
         {
             return self.reduce_notice(NoticeAction::Explain(refusal(why)));
         }
-        // Close the selected item's card, which would cover the result. Return to the default tool, because the
-        // partition tool is for one use only.
+        // Close the selected item's card, which would cover the result. Return to the default tool, because a
+        // tool for faults is for one use only.
         if self.has_card() {
             self.stage.selected = None;
         }

@@ -168,8 +168,11 @@ impl Page {
                 session.run_mut().move_process(id, place);
             }
         }
-        // Select a new client, so that the user can type its command, unless it sends its own.
         let ids = self.process_ids();
+        if let Some(&id) = ids.get(before..).and_then(<[_]>::last) {
+            self.suggest_value(id);
+        }
+        // Select a new client, so that the user can type its command, unless it sends its own.
         if roles.client && ids.len() > before && self.scenario().setup.workload.is_none() {
             self.stage.selected = ids.last().copied().map(StageItem::Process);
         }

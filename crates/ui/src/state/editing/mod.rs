@@ -9,5 +9,6 @@ pub(super) mod members;
 pub(super) mod new_run;
 pub(super) mod next_actions;
 pub(super) mod sandbox;
-pub(super) mod stale_card;
+pub(super) mod selection;
+mod stale_card;
 pub(super) mod text_script;

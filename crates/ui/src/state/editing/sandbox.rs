@@ -10,7 +10,7 @@ use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::history::RunId;
 use crate::scenario::{Place, Scenario, first, limits};
-use crate::simulation::{Backoff, Command, Refusal, Setup, refusal};
+use crate::simulation::{Backoff, Command, Refusal, Roles, Setup, refusal};
 use crate::view::address::Controls;
 use crate::view::frame::Frame;
 use crate::view::scene::{Extent, Layout};
@@ -19,6 +19,8 @@ use crate::view::seats::places;
 use crate::state::edition::has_tools;
 use crate::state::features::Drafts;
 use crate::state::{Editing, Page, Runs, Screen, StageItem, Tab};
+
+const SUGGESTED_VALUES: [&str; 6] = ["Hello", "World", "tea", "coffee", "juice", "milk"];
 
 impl Page {
     /// Returns whether the page shows the tools for building a cluster.
@@ -34,8 +36,7 @@ impl Page {
     /// Returns whether a card is open for the selection. A selected message has none while the message list is open,
     /// because the list shows its actions.
     pub fn has_card(&self) -> bool {
-        let is_listed =
-            self.is_sandbox() && self.panels.details && self.panels.tab == Tab::Messages;
+        let is_listed = self.is_sandbox() && self.tab() == Some(Tab::Messages);
         self.stage
             .selected
             .is_some_and(|item| !(is_listed && matches!(item, StageItem::Message(_))))
@@ -68,7 +69,7 @@ impl Page {
         };
         self.open_cluster(setup);
         if !blank {
-            self.set_draft(ProcessId(0), "Hello".into());
+            self.set_draft(ProcessId(0), SUGGESTED_VALUES[0].into());
         }
     }
 
@@ -101,6 +102,29 @@ impl Page {
         if let Some(spec) = self.scenario().setup.processes.get(usize::from(id.0)) {
             self.sandbox.drafts.retain(|(known, _)| *known != spec.name);
             self.sandbox.drafts.push((spec.name.clone(), text));
+        }
+    }
+
+    /// Gives a new proposer a value that no other has, so that one press of Play starts a duel. Once the run has begun,
+    /// Play only resumes it, so the field stays empty.
+    pub(in crate::state) fn suggest_value(&mut self, id: ProcessId) {
+        let scenario = self.scenario();
+        if scenario.setup.spec(id).roles != Roles::PROPOSER
+            || self.profile().input.is_sequence
+            || !self.session.borrow().run().is_fresh()
+        {
+            return;
+        }
+        let proposed = self.proposals();
+        let is_free = |value: &&str| {
+            scenario
+                .setup
+                .ids()
+                .all(|other| self.draft(other) != *value)
+                && proposed.iter().all(|(_, other)| **other != **value)
+        };
+        if let Some(value) = SUGGESTED_VALUES.into_iter().find(is_free) {
+            self.set_draft(id, value.into());
         }
     }
 
@@ -235,8 +259,8 @@ impl Page {
         }
     }
 
-    /// Proposes this process's draft. Single values that are typed on other proposers are proposed at the same instant.
-    pub(in crate::state) fn propose_draft(&mut self, id: ProcessId) {
+    /// Proposes this process's draft. If it is a single value, the drafts of `together` start at the same instant.
+    pub(in crate::state) fn propose_draft(&mut self, id: ProcessId, together: Vec<ProcessId>) {
         match self.proposal(id) {
             // The card stays open for the next command.
             Ok(_) if self.profile().input.is_sequence => {
@@ -245,7 +269,7 @@ impl Page {
                 self.stage.selected = card;
                 self.resume();
             }
-            Ok(_) => self.propose_all(self.prepared()),
+            Ok(_) => self.propose_all(together),
             Err(why) => self.notify(why, false),
         }
     }

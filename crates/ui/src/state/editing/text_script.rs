@@ -7,6 +7,7 @@ use crate::base::t;
 use crate::scenario::text::{Compiled, EMPTY_NOTE, check_size};
 use crate::scenario::{Authoring, View};
 
+use crate::state::Tab;
 use crate::state::{LessonAction, Page, Runs};
 
 impl Page {
@@ -101,30 +102,28 @@ impl Page {
             .replace("\r\n", "\n")
             .replace('\r', "\n")
             .into();
-        (
-            self.dialog,
-            self.challenge,
-            self.stage.selected,
-            self.panels.text,
-        ) = (None, None, None, true);
+        (self.dialog, self.challenge, self.stage.selected) = (None, None, None);
+        self.panels.tab = Some(Tab::Text);
         self.begin_keeping_if(self.compiled(&text).scenario.clone(), None, self.is_own());
         self.set_authoring(Authoring {
             source: Some(text),
             ..Authoring::default()
         });
-        self.reveal_view(None);
         Ok(())
     }
 
-    /// Opens the diagram if the script names a view other than `before`.
-    fn reveal_view(&mut self, before: Option<View>) {
+    /// Returns the diagram that takes the cluster's place while the user writes a script that publishes it.
+    pub fn previewed_view(&self) -> Option<View> {
+        if !self.takes_notes_as_text() {
+            return None;
+        }
         let view = self.session.borrow().run().view();
-        self.panels.diagram |= view != before && view.is_some_and(View::is_diagram);
+        view.filter(|view| view.is_diagram())
     }
 
     /// Returns whether a new note goes into the typed script, because the user has that in front of them.
     pub fn takes_notes_as_text(&self) -> bool {
-        self.panels.text && self.source().is_some()
+        self.tab() == Some(Tab::Text) && self.source().is_some()
     }
 
     /// Adds an empty note to the typed script, after the line that is playing.
@@ -168,7 +167,6 @@ impl Page {
             lang: None,
             source: Some(text),
         });
-        self.reveal_view(old.view());
         if let Some(jump) = self.jump_to_line(line) {
             self.reduce_lesson(jump, None);
         }

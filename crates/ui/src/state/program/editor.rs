@@ -201,11 +201,6 @@ impl Page {
         marks
     }
 
-    /// Returns whether a narrow window, which has tabs for the code and the stage, shows the diagram instead of the stage.
-    pub fn is_stage_replaced(&self) -> bool {
-        self.embed.is_none() && self.panels.diagram
-    }
-
     /// Returns whether Run has to start the code's default run. In a run with manual delivery, such as a counterexample,
     /// only the script or the user delivers messages and fires timers. The script of a stall cannot show that fixed code
     /// works, and no script can for code that relies on timers.
@@ -267,10 +262,7 @@ impl Page {
             }
             CodeAction::Play(stage) => self.load_counterexample(stage, false),
             CodeAction::Pair(action) => self.load_pair(action),
-            CodeAction::Show(is_shown) => {
-                editor.is_shown = is_shown;
-                self.panels.diagram &= !self.is_stage_replaced();
-            }
+            CodeAction::Show(is_shown) => editor.is_shown = is_shown,
             CodeAction::Request(request) => {
                 editor.is_shown |= matches!(request, Request::Reveal(_));
                 editor.request(request);

@@ -70,10 +70,6 @@ impl Build for Page {
         self.is_code_next(action)
     }
 
-    fn make_room_for_diagram(&mut self) {
-        self.editor.is_shown &= !self.is_stage_replaced();
-    }
-
     fn reduce_open(&mut self, action: OpenAction) {
         match action {
             OpenAction::Nothing(why) => self.unavailable = Some(why.into()),
@@ -241,9 +237,6 @@ impl Editing for Page {
 impl Lessons for Page {
     const HAS_QUIZ: bool = false;
     const HAS_COURSE: bool = false;
-    /// Beside the code, a panel would halve the stage.
-    const EVENTS_REPLACE_NOTES: bool = false;
-
     fn own_narration(&self) -> Option<Narration> {
         let mut narration = self.narration()?;
         let has_notes = !narration.notes.is_empty();

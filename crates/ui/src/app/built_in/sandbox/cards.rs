@@ -14,7 +14,7 @@ pub fn amnesia(setup: &Setup, cluster: &Cluster, dispatch: &Dispatch, process: P
         <details>
             <summary>{ t!("Crash with amnesia") }</summary>
             <p class="nothing">{ t!("It loses its stored state.") }</p>
-            <div class="actions">{ amnesia_actions(setup, cluster, dispatch, process) }</div>
+            { amnesia_actions(setup, cluster, dispatch, process) }
         </details>
     }
 }

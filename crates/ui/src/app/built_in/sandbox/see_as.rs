@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::widgets::buttons::{plain_button, press};
+use crate::app::widgets::buttons::IconButton;
 use crate::base::{ProcessId, t};
 use crate::history::Run;
 
@@ -12,13 +12,13 @@ use crate::app::state::{Action, Dispatch, Page, ViewAction};
 /// Draws the switch, for the popover of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {
     let is_seen = page.seen_as(run) == Some(id);
-    let (label, next) = match is_seen {
+    let (label, next): (String, _) = match is_seen {
         true => (t!("See everything").into(), None),
         false => {
             let name = card_name(&run.scenario().setup, id);
-            (t!("See what {name} knows"), Some(id))
+            (t!("What {name} knows"), Some(id))
         }
     };
-    let onclick = press(dispatch, Action::View(ViewAction::SeeAs(next)), None);
-    plain_button(label.into(), onclick)
+    IconButton::new(icondata_lu::LuEye, label)
+        .sending(dispatch, Action::View(ViewAction::SeeAs(next)))
 }

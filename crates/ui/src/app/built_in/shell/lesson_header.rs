@@ -3,26 +3,24 @@
 use yew::prelude::*;
 
 use crate::app::browser::focus::focus_stage;
-use crate::app::built_in::lessons::challenges::challenges_dialog;
 use crate::app::built_in::lessons::library::{lessons_button, shown_title};
 use crate::app::built_in::navigation::brand;
 use crate::app::embed::author;
 use crate::app::lessons::quiz::quiz_switch;
+use crate::app::parts::PARTS;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
-use crate::app::shell::help::help;
-use crate::app::shell::language::language_switch;
-use crate::app::shell::theme::Theme;
-use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction};
+use crate::app::shell::header::site_items;
+use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
 use crate::app::timeline::any_rule;
-use crate::app::widgets::buttons::press;
+use crate::app::widgets::buttons::{IconButton, press};
 use crate::app::widgets::menu::Menu;
 use crate::base::t;
 use crate::scenario::{COURSE, Scenario};
 
-/// Draws the header. `views` are the buttons that open panels.
-pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'static str>) -> Html {
+/// Draws the header.
+pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> Html {
     let session = page.session.borrow();
     let scenario = session.run().scenario();
     let leave = press(
@@ -35,28 +33,31 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
         focus_stage();
         event
     });
-    let leave = html! { <button type="button" class="leave" onclick={leave}>{ t!("Open in sandbox") }</button> };
+    let leave = IconButton {
+        class: "leave",
+        ..IconButton::new(icondata_lu::LuSquarePen, t!("Open in sandbox"))
+    }
+    .draw(leave);
+    let details = IconButton::new(icondata_lu::LuPanelRight, t!("Events and rules"));
     html! {
         <header class="top lesson">
             { brand(dispatch) }
             <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, session.run()) }</span></p>
             { lessons_button(page, dispatch) }
             { leave.clone() }
-            <Menu label={t!("More")} sign="⋯" class="popup">
+            <Menu class="popup">
                 // This button is repeated in the menu for phones, which have no room for it in the header.
                 { leave }
-                { views }
+                { details.sending(dispatch, Action::View(ViewAction::ShowTab(Tab::Events))) }
                 { any_rule(dispatch) }
                 { quiz_switch(page, dispatch) }
-                { speed(page, dispatch) }
-                { share(page, dispatch) }
-                { author(page, dispatch, false) }
                 { presents(dispatch) }
-                { challenges_dialog(page, dispatch) }
-                if page.embed.is_none() { { language_switch() } }
-                <Theme wanted={theme} />
-                { help(page, dispatch) }
+                { share(page, dispatch) }
+                { speed(page, dispatch) }
+                { site_items(page, dispatch, theme) }
             </Menu>
+            { author(page, dispatch, false) }
+            { (PARTS.header.more_dialogs)(page, dispatch) }
         </header>
     }
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::app::built_in::lessons::library::{log_article, paxos_article};
 use crate::app::rich_text::th;
-use crate::app::toolbar::palette::sign;
+use crate::app::widgets::icon::icon;
 use crate::base::t;
 use crate::protocol::ProtocolName;
 use crate::simulation::Roles;
@@ -27,7 +27,12 @@ fn term(word: &'static str, means: &'static str) -> Html {
 }
 
 fn role(roles: Roles, word: &'static str, means: &'static str) -> Html {
-    html! { <><dt>{ sign(roles) }{ word }</dt><dd>{ means }</dd></> }
+    let shape = match roles {
+        Roles::LEARNER => icondata_lu::LuDiamond,
+        _ if roles.acceptor => icondata_lu::LuCircle,
+        _ => icondata_lu::LuSquare,
+    };
+    html! { <><dt>{ icon(shape) }{ word }</dt><dd>{ means }</dd></> }
 }
 
 fn single_decree() -> Html {

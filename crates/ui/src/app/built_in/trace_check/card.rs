@@ -61,7 +61,7 @@ pub fn trace_card(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="checker story" lang="en" aria-labelledby="own-log-title" data-log={validation.verdict.clone()}>
             <header>
                 <h2 id="own-log-title">{ &*validation.name }</h2>
-                <button type="button" class="icon" aria-label="Close the result" onclick={close(dispatch)}>{ "×" }</button>
+                { crate::app::widgets::buttons::close_button("Close the result".into(), close(dispatch)) }
             </header>
             <p class={classes!("verdict", class)} tabindex="-1">{ format!("{sign} {}: {}{says}.", validation.verdict, place.unwrap_or_default()) }</p>
             { explanation(validation, dispatch) }

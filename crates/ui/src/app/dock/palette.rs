@@ -12,19 +12,20 @@ use crate::base::t;
 use crate::scenario::Place;
 use crate::simulation::Roles;
 
+use super::ghost::{Ghost, ghost};
 use crate::app::browser::focus::focus_soon;
 use crate::app::stage::Positions;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page};
+use crate::app::widgets::drawing::shared;
+use crate::app::widgets::icon::{Icon, icon};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 use crate::view::scene::Layout;
 
 /// The selector of the value field of the proposer that was added last.
-pub const NEW_VALUE_FIELD: &str = ".value-fields .vacant:last-child input";
+pub const NEW_VALUE_FIELD: &str = ".value-fields form:last-child input";
 /// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 6.0;
-/// The size of the dragged icon, in pixels.
-const SIGN: f64 = 64.0;
 
 /// The props of [`Palette`].
 #[derive(Clone, Properties, PartialEq)]
@@ -54,6 +55,10 @@ struct Handlers {
     drag: Rc<RefCell<Option<Drag>>>,
     /// Whether a drag has just ended, so that the click which follows it must be ignored.
     dropped: Rc<Cell<bool>>,
+    /// The drawing of the dragged process.
+    ghost: Rc<RefCell<Option<Ghost>>>,
+    /// Whether the latest press came from a finger.
+    is_touch: Rc<Cell<bool>>,
     render: UseForceUpdateHandle,
     props: PaletteProps,
 }
@@ -61,6 +66,7 @@ struct Handlers {
 impl Handlers {
     fn down(&self, roles: Roles, event: &PointerEvent) {
         self.dropped.set(false);
+        self.is_touch.set(event.pointer_type() == "touch");
         if event.button() != 0 {
             return;
         }
@@ -71,11 +77,23 @@ impl Handlers {
         let origin = screen(event);
         let now = origin;
         *self.drag.borrow_mut() = Some(Drag { roles, origin, now });
+        self.ghost.take();
     }
 
-    fn pointer_move(&self, _: Roles, event: &PointerEvent) {
+    fn pointer_move(&self, roles: Roles, event: &PointerEvent) {
         if let Some(drag) = &mut *self.drag.borrow_mut() {
             drag.now = screen(event);
+            let mut drawn = self.ghost.borrow_mut();
+            if drawn.is_none()
+                && let Some(svg) = self.props.svg.cast::<Element>()
+            {
+                let area = svg.get_bounding_client_rect();
+                *drawn = ghost(
+                    &self.props.page,
+                    roles,
+                    Frame::new(area.width(), area.height()),
+                );
+            }
             self.render.force_update();
         }
     }
@@ -103,8 +121,8 @@ impl Handlers {
 
     fn add(&self, roles: Roles, place: Option<Place>) {
         // A new proposer needs a value next, so focus its field. If the focus stayed on the button, typing would
-        // trigger shortcuts.
-        if roles == Roles::PROPOSER {
+        // trigger shortcuts. A phone's keyboard would cover the cluster, though.
+        if roles == Roles::PROPOSER && !self.is_touch.take() {
             focus_soon(NEW_VALUE_FIELD);
         }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
@@ -118,6 +136,8 @@ pub fn Palette(props: &PaletteProps) -> Html {
     let handlers = Rc::new(Handlers {
         drag: use_mut_ref(|| None::<Drag>),
         dropped: use_memo((), |()| Cell::new(false)),
+        ghost: use_mut_ref(|| None),
+        is_touch: use_memo((), |()| Cell::new(false)),
         render: use_force_update(),
         props: props.clone(),
     });
@@ -138,21 +158,30 @@ pub fn Palette(props: &PaletteProps) -> Html {
         html! {
             <button key={name} type="button" class="place" aria-label={t!("Add {role}", role = name)} title={t!("Add {role}: press, or drag it onto the stage", role = name)}
                 onpointerdown={handler(Handlers::down)} onpointermove={handler(Handlers::pointer_move)} onpointerup={handler(Handlers::up)} onpointercancel={handler(Handlers::cancel)} {onclick}>
-                { sign(roles) }
+                { icon(role_icon(roles)) }
                 <span>{ name }</span>
             </button>
         }
     };
-    let ghost = handlers.drag.borrow().filter(Drag::is_far).map(|drag| {
-        // Center the icon on the pointer.
-        let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
-        // An icon fills the SVG element around it, whose size only attributes can set.
-        let [x, y, size] = [x, y, SIGN].map(|pixels| (pixels as i32).to_string());
-        html! { <svg class="ghost"><svg {x} {y} width={size.clone()} height={size}>{ sign(drag.roles) }</svg></svg> }
+    let drag = handlers.drag.borrow().filter(Drag::is_far);
+    let ghost = drag.zip(handlers.ghost.borrow().as_ref()).map(|(drag, ghost)| {
+        let (x, y) = drag.now;
+        let offset = Point {
+            x: x - ghost.center.x,
+            y: y - ghost.center.y,
+        };
+        html! {
+            <svg class="ghost">
+                <g class="stage" transform={format!("translate({offset})")}>
+                    <g class="processes">{ for ghost.parts.iter().enumerate().map(|(key, part)| shared(key, part)) }</g>
+                </g>
+            </svg>
+        }
     });
     let offered = props.page.profile().palette;
     html! {
         <div class="palette" role="group" aria-label={t!("Add a process")}>
+            <b key="verb" aria-hidden="true">{ t!("dock" @ "Add") }</b>
             { for offered.iter().map(|&(roles, name)| button(roles, translate(name))) }
             // Always rendered, so that the buttons keep their nodes during a drag.
             <div key="ghost" aria-hidden="true">{ for ghost }</div>
@@ -160,16 +189,13 @@ pub fn Palette(props: &PaletteProps) -> Html {
     }
 }
 
-/// Draws the icon of a role.
-pub fn sign(roles: Roles) -> Html {
-    let shape = match roles {
-        _ if roles.acceptor => html! { <circle r="6.5" /> },
-        Roles::LEARNER => {
-            html! { <rect x="-5.2" y="-5.2" width="10.4" height="10.4" rx="1.5" transform="rotate(45)" /> }
-        }
-        _ => html! { <rect x="-8" y="-5.5" width="16" height="11" rx="3" /> },
-    };
-    html! { <svg class="sign" viewBox="-10 -10 20 20" aria-hidden="true">{ shape }</svg> }
+/// Returns the icon that adds a process. It has the shape of the role on a crowded stage.
+fn role_icon(roles: Roles) -> Icon {
+    match roles {
+        Roles::LEARNER => icondata_lu::LuDiamondPlus,
+        _ if roles.acceptor => icondata_lu::LuCirclePlus,
+        _ => icondata_lu::LuSquarePlus,
+    }
 }
 
 fn screen(event: &PointerEvent) -> (f64, f64) {
