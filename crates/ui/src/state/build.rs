@@ -13,6 +13,7 @@ use crate::view::profile::Profile;
 
 use super::{
     Action, Advice, Dialog, EditorAction, Experiment, HistoryAction, HistoryEntry, OpenAction,
+    ReadingPause,
 };
 
 /// The behavior of a `Page` that differs between the builds. Each build implements it, and the trait of each
@@ -148,6 +149,11 @@ pub trait Editing {
 
     /// Returns the minimum pace at which the running experiment reaches its result in a few seconds.
     fn experiment_pace(&self, _: &Run) -> Option<f64> {
+        None
+    }
+
+    /// Returns the time that playback must leave for reading the caption below the stage.
+    fn reading_pause(&self, _: &Run) -> Option<ReadingPause> {
         None
     }
 }

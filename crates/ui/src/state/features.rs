@@ -19,7 +19,7 @@ use crate::view::frame::View;
 use super::lessons::bookmark::Bookmark;
 use super::playback::forecast::ForecastCache;
 use super::runs::undo_step::UndoStep;
-use super::{Mode, Notice, StageItem, Tab, Tool, TraceState, UserInput};
+use super::{Mode, Notice, ReadingPause, StageItem, Tab, Tool, TraceState, UserInput};
 
 /// *Drafts*: values that are typed but not proposed yet, by process name.
 pub(super) type Drafts = Vec<(Arc<str>, String)>;
@@ -42,6 +42,8 @@ pub struct Time {
     pub pace: Rc<Cell<f64>>,
     /// The virtual time of the next note, or infinity.
     pub next_note_at: Rc<Cell<f64>>,
+    /// The time that the caption below the stage needs during playback.
+    pub(super) reading_pause: Rc<Cell<Option<ReadingPause>>>,
     /// Returns whether the user prefers reduced motion, which can change while the page is open.
     pub(super) reduced_motion: fn() -> bool,
     /// Whether playback resumes once the open card or the partition tool is closed.
@@ -61,6 +63,7 @@ impl Time {
             speed,
             pace: Rc::default(),
             next_note_at: Rc::new(Cell::new(f64::INFINITY)),
+            reading_pause: Rc::default(),
             reduced_motion,
             resumes: false,
             past_end: false,

@@ -64,7 +64,7 @@ pub use lessons::search::matches_query;
 pub use lessons::teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
 pub use notices::{Notice, Offer};
 pub use page::{Page, Playback, SideBySide};
-pub use playback::clock::Clock;
+pub use playback::clock::{Clock, ReadingPause};
 pub use playback::forecast::{Forecast, Mark, violation};
 pub use playback::log_room;
 pub use runs::compare::{branch_name, shown_branch};

@@ -23,7 +23,10 @@ use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
 use super::playback::forecast::Forecast;
-use super::{Build, Dialog, DialogAction, Editing, ManualDelivery, Mode, Runs, Screen, Teaching};
+use super::{
+    Build, Dialog, DialogAction, Editing, ManualDelivery, Mode, ReadingPause, Runs, Screen,
+    Teaching,
+};
 
 /// Everything that the page shows.
 ///
@@ -201,9 +204,12 @@ impl Page {
                 // A one-click experiment, such as crashing the leader, sets a minimum pace, so that it reaches its
                 // result in a few seconds.
                 let least = self.experiment_pace(run).unwrap_or(0.0);
-                self.time
-                    .pace
-                    .set(pace(run).max(least).max(wait as f64 / 1_000.0));
+                let usual = pace(run).max(least).max(wait as f64 / 1_000.0);
+                let is_playing = self.time.mode == Mode::Playing;
+                let pause = is_playing.then(|| self.reading_pause(run)).flatten();
+                self.time.reading_pause.set(pause);
+                let most = pause.map_or(f64::INFINITY, ReadingPause::pace);
+                self.time.pace.set(usual.min(most));
                 run.next_beat()
             }
         };

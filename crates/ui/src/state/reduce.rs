@@ -115,7 +115,12 @@ impl Page {
             self.stop_auto_advance();
         }
         self.feedback.describes_step = match action {
-            Action::Time(TimeAction::Step | TimeAction::FinishStep | TimeAction::StepBack) => true,
+            Action::Time(
+                TimeAction::Step
+                | TimeAction::FinishStep
+                | TimeAction::StepBack
+                | TimeAction::SeekEvent(_),
+            ) => true,
             Action::Cluster(ClusterAction::Do(command)) => command.message().is_some(),
             Action::View(ViewAction::Draft(..)) => false,
             Action::View(_) | Action::Notice(_) => self.feedback.describes_step,

@@ -4,6 +4,7 @@
 mod actions;
 mod ballots;
 mod canvas;
+mod captions;
 mod demo;
 #[path = "../../../../examples/support/dice.rs"]
 mod dice;

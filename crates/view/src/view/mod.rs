@@ -60,5 +60,5 @@ pub use quorums::{floor, outlines, partial_quorums, thread};
 pub(crate) use text::progress;
 pub use text::{acts, counts, events, narration, pseudocode, terms, title, wrong_line};
 #[doc(hidden)]
-pub use text::{broadcasts, commentary, ticks, verbatim};
+pub use text::{broadcasts, commentary, conflict, ticks, turning_points, verbatim};
 pub use timeline::{rails, time_scale};

@@ -7,6 +7,7 @@ use crate::base::{ProcessId, t};
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::state::{Action, Advice, ClusterAction, Editing, Page, TimeAction};
 use crate::view::log_status::stranded;
+use crate::view::turning_points::proposers_with_quorum;
 
 impl Advice {
     /// Adds a button that proposes `value` again, if any process can.
@@ -23,26 +24,6 @@ impl Advice {
             self.offer(cluster, label, Command::Propose { process, value });
         }
     }
-}
-
-/// Returns whether some running proposer has working network links to enough running acceptors for both phases.
-fn reaches_quorum(cluster: &Cluster) -> bool {
-    let running = || {
-        cluster
-            .processes()
-            .filter(|(_, process)| process.up)
-            .map(|(id, _)| id)
-    };
-    running()
-        .filter(|&id| cluster.roles(id).proposer)
-        .any(|proposer| {
-            let is_reachable = |&id: &ProcessId| {
-                cluster.quorums().is_acceptor(id) && cluster.are_linked(proposer, id)
-            };
-            let reached = running().filter(is_reachable).collect();
-            cluster.quorums().promises().is_filled_by(&reached)
-                && cluster.quorums().votes().is_filled_by(&reached)
-        })
 }
 
 /// Returns whether some learner is running, and none of those that are has learned a value.
@@ -108,7 +89,7 @@ impl Page {
                 advice.why = match (self.time.resumes, advice.moves.is_empty()) {
                     (true, _) => t!("Paused while you choose; playback resumes afterward."),
                     (_, true) => "",
-                    _ if reaches_quorum(cluster) => t!("Some links are cut."),
+                    _ if !proposers_with_quorum(cluster).is_empty() => t!("Some links are cut."),
                     _ => t!("No proposer can reach a quorum of running acceptors."),
                 }
                 .into();

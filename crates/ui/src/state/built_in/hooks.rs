@@ -4,6 +4,7 @@ use std::convert::Infallible;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::caption::Lookahead;
 use super::experiment_forecast::ExperimentForecast;
 use crate::compare::{Side, Standing, differing};
 use crate::history::{Run, RunId};
@@ -12,7 +13,7 @@ use crate::scenario::{About, Narration, Scenario};
 use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
 use crate::state::{
     Action, Advice, Build, Comparing, Editing, Experiment, HistoryEntry, Lessons, ManualDelivery,
-    OpenAction, Page, Runs,
+    OpenAction, Page, ReadingPause, Runs,
 };
 use crate::view::address::Wanted;
 use crate::view::barriers::talk;
@@ -24,6 +25,8 @@ use crate::view::registry::profile;
 pub struct Tools {
     /// The latest one-click experiment, such as crashing the leader.
     pub(super) experiment: Option<Rc<ExperimentForecast>>,
+    /// When the caption changes next.
+    pub(super) lookahead: Rc<Lookahead>,
     /// The run that the user last left by switching to another protocol, and the label of that run's sandbox.
     pub(super) left_by_switch: Option<(RunId, &'static str)>,
     /// The counterexample that was opened last, and the run that was checked.
@@ -145,6 +148,10 @@ impl Editing for Page {
 
     fn experiment_pace(&self, run: &Run) -> Option<f64> {
         self.tools.experiment.as_ref()?.pace(run)
+    }
+
+    fn reading_pause(&self, run: &Run) -> Option<ReadingPause> {
+        self.pause_for_caption(run)
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod advice;
 mod as_code;
+mod caption;
 mod compare_rules;
 mod embed;
 mod experiment_forecast;

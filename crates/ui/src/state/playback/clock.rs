@@ -3,6 +3,7 @@
 //! A *note* is a text attached to a moment of a run. The *pace* is the number of virtual milliseconds that pass per
 //! real millisecond, at speed 1.
 
+use crate::simulation::Millis;
 use crate::view::flights::CROWD;
 
 use crate::state::{Action, Build, Editing, LessonAction, Mode, Page, SideBySide, TimeAction};
@@ -29,6 +30,29 @@ pub enum Clock {
     Frames,
 }
 
+/// The time that playback leaves for reading a caption. Playback slows down just enough for the caption to last that
+/// long.
+#[derive(Clone, Copy, Debug)]
+pub struct ReadingPause {
+    /// The reading time at speed 1, in real milliseconds.
+    pub duration: f64,
+    /// Whether the caption is about the latest step.
+    pub is_new: bool,
+    /// The virtual time at which the caption appeared.
+    pub from: Millis,
+    /// The virtual time at which it will be replaced, if that is soon.
+    pub until: Option<Millis>,
+}
+
+impl ReadingPause {
+    /// Returns the highest pace that leaves enough time.
+    pub(in crate::state) fn pace(self) -> f64 {
+        self.until.map_or(f64::INFINITY, |until| {
+            until.since(self.from).0.max(1) as f64 / self.duration
+        })
+    }
+}
+
 impl Page {
     /// Returns the clock that the page needs now.
     pub fn clock(&self) -> Clock {
@@ -39,7 +63,11 @@ impl Page {
             Mode::Paused => Clock::Stopped,
             Mode::Reading => Clock::Timer(self.reading_time().unwrap_or_default()),
             Mode::Stepping if jumps() => Clock::Timer(0),
-            Mode::Playing if jumps() => Clock::Timer((JUMP_INTERVAL / self.time.speed) as u32),
+            Mode::Playing if jumps() => {
+                let pause = self.time.reading_pause.get().filter(|pause| pause.is_new);
+                let interval = pause.map_or(JUMP_INTERVAL, |pause| pause.duration);
+                Clock::Timer((interval / self.time.speed) as u32)
+            }
             Mode::Stepping | Mode::Playing | Mode::Rewinding => Clock::Frames,
         }
     }
@@ -122,7 +150,11 @@ impl Page {
             }
             (_, None) => Some(DUE),
             (_, Some(due)) => {
+                // Stop exactly at the next caption, or the rest of this frame would count as its reading time.
+                let caption = self.time.reading_pause.get().and_then(|pause| pause.until);
+                let caption = caption.map_or(f64::INFINITY, |at| (at.0 as f64).max(due));
                 let instant = shown + passed * self.time.pace.get() * self.time.speed;
+                let instant = instant.min(caption);
                 self.time.instant.set(instant);
                 let is_crowded = run.cluster().count_under_way() > CROWD;
                 let batch = if is_crowded {
@@ -130,7 +162,7 @@ impl Page {
                 } else {
                     0.0
                 };
-                (instant >= (due + batch).min(note)).then_some(DUE)
+                (instant >= (due + batch).min(note).min(caption)).then_some(DUE)
             }
         }
     }

@@ -6,6 +6,7 @@
 
 use crate::base::t;
 use crate::history::Run;
+use crate::protocol::Invariant;
 use crate::simulation::Millis;
 use crate::view::ticks;
 
@@ -151,13 +152,14 @@ impl Page {
                 self.time.mode = Mode::Paused;
                 break;
             }
+            let had_conflict = self.has_conflict(run);
             match self.next_fault(run) {
                 Some(at) => inject(run, at),
                 None => drop(run.step()),
             }
             let chaos_found_violation = self.has_chaos(run) && violation(run).is_some();
-            if arrived(run) || is_at_question(run) || length(run) > before || chaos_found_violation
-            {
+            let is_violated = chaos_found_violation || !had_conflict && self.has_conflict(run);
+            if arrived(run) || is_at_question(run) || length(run) > before || is_violated {
                 self.time.mode = Mode::Paused;
             }
         }
@@ -183,6 +185,19 @@ impl Page {
                 self.arrive_at_note(note);
             }
         }
+    }
+
+    /// Returns whether the caption below the stage explains each turning point. Elsewhere, notes do that.
+    pub fn explains_play(&self) -> bool {
+        self.is_sandbox() && self.embed.is_none()
+    }
+
+    /// Returns whether two values are chosen in the sandbox. Playback stops when that happens, unless it is heading for
+    /// a note.
+    fn has_conflict(&self, run: &Run) -> bool {
+        self.explains_play()
+            && self.notes.next_stop.is_none()
+            && run.cluster().failure(Invariant::Agreement).is_some()
     }
 
     /// Returns the displayed time, or an earlier one at which playback must stop.
@@ -227,7 +242,9 @@ impl Page {
         }
         if self.is_manual() {
             let question = self.question_stop(self.session.borrow().run());
-            let continues = self.act();
+            let had_conflict = self.has_conflict(self.session.borrow().run());
+            let continues =
+                self.act() && had_conflict == self.has_conflict(self.session.borrow().run());
             if has_reached(self.session.borrow().run(), question) {
                 self.arrive_at_question();
             } else if !continues {

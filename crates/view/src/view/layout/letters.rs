@@ -22,7 +22,8 @@ pub(crate) fn is_wide(c: char) -> bool {
 
 /// Returns the length of a text in *columns*: two for a wide character, and one for any other.
 #[inline(never)]
-pub(crate) fn columns(text: &str) -> usize {
+#[doc(hidden)]
+pub fn columns(text: &str) -> usize {
     text.chars().map(|c| 1 + usize::from(is_wide(c))).sum()
 }
 

@@ -7,10 +7,14 @@
 //! | `multi` | the texts and tables for Multi-Paxos |
 //! | `any` | implements `Described` for the built-in protocols, by calling `single` or `multi` |
 //! | `actor` | implements `Described` for a protocol that the user wrote |
+//! | `turns` | picks the steps that change the course of a run, for the sandbox's caption |
+//! | `evidence` | extracts the promises, proposals and votes of one slot, to explain two chosen values |
 //! | `registry` | looks up a built-in protocol's `Profile`: the roles, settings and pseudocode that the web page offers |
 
 mod actor;
 mod any;
+pub(crate) mod evidence;
 pub(crate) mod multi;
 pub mod registry;
 pub(crate) mod single;
+pub(crate) mod turns;

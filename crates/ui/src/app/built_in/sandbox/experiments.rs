@@ -1,5 +1,4 @@
-//! The buttons for the one-click experiments on a running Multi-Paxos cluster, such as crashing the leader, and the
-//! caption of the latest one.
+//! The buttons for the one-click experiments on a running Multi-Paxos cluster, such as crashing the leader.
 
 use yew::prelude::*;
 
@@ -20,7 +19,6 @@ pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <div class="experiments">
             <div role="group" aria-label={t!("Experiments")}>{ for Experiment::ALL.map(offer) }</div>
-            <p aria-live="polite">{ page.experiment_caption().unwrap_or(t!("Pick an experiment, or select a server and choose Crash.")) }</p>
         </div>
     }
 }

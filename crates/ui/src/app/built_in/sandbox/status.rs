@@ -1,4 +1,5 @@
-//! The status line: what is chosen and who has learned it, or why nothing can be chosen.
+//! The status line: what is chosen and who has learned it, or why nothing can be chosen. In the sandbox, a caption above
+//! it explains the latest turning point.
 
 use yew::prelude::*;
 
@@ -6,11 +7,13 @@ use crate::app::rich_text::{th, with_label, with_space};
 use crate::base::i18n::{full_stop, sentences};
 use crate::base::{Ballot, ProcessId, Value, Vote, t, tp};
 use crate::history::Run;
-use crate::protocol::Tally;
+use crate::protocol::{Invariant, Tally};
 use crate::simulation::{Cluster, Obstacle, Phrase};
+use crate::view::letters::columns;
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 use crate::view::title::changed_rules;
 
+use super::conflict::conflict_card;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
 use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
@@ -18,6 +21,10 @@ use crate::app::widgets::buttons::button;
 
 /// The maximum number of characters of a value that the status line shows.
 const MAX_VALUE_CHARS: usize = 60;
+/// The same for the sandbox, whose caption has a fixed height.
+const MAX_CAPTION_VALUE_CHARS: usize = 24;
+/// The width of the longest caption that fits in two lines on a phone, in Latin letters.
+const MAX_LARGE_COLUMNS: usize = 80;
 
 /// Draws the status line.
 pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
@@ -25,6 +32,9 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let run = session.run();
     if let Some(id) = page.seen_as(run) {
         return process_view_line(run, id, dispatch);
+    }
+    if page.explains_play() {
+        return sandbox_status(page, run, dispatch);
     }
     let cluster = run.cluster();
     let look = Look::new(&run.scenario().setup, cluster).shortened(MAX_VALUE_CHARS);
@@ -70,6 +80,62 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
 }
 
+/// Draws the sandbox's caption, and below it one row with the outcome so far and the suggested actions.
+fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let (setup, cluster) = (&run.scenario().setup, run.cluster());
+    let look = Look::new(setup, cluster).shortened(MAX_CAPTION_VALUE_CHARS);
+    if !page.time.mode.is_playing()
+        && let Some(card) = conflict_card(page, run, &look, dispatch)
+    {
+        return html! { <div class="status explains" role="status">{ card }</div> };
+    }
+    let mut advice = page.advice();
+    let mut obstacle = advice.obstacle.map(|it| obstacle_line(page, run, it));
+    let caption = match page.caption(run, &look.names) {
+        Some(caption) => {
+            let is_long = columns(&caption.sentence.to_string()) > MAX_LARGE_COLUMNS;
+            let class = classes!(
+                is_long.then_some("long"),
+                caption.is_violation.then_some("wrong"),
+                caption.is_step.then_some("step")
+            );
+            html! { <p {class} aria-hidden={caption.is_step.then_some("true")}>{ look.phrase(&caption.sentence) }</p> }
+        }
+        // Before anything has happened, the caption says how to begin.
+        None => obstacle
+            .take()
+            .unwrap_or_else(|| html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> }),
+    };
+    let mut violated = cluster
+        .invariants()
+        .filter(|(_, failure)| failure.is_some());
+    let violation = violated.next().map(|(invariant, _)| {
+        let says = match invariant {
+            Invariant::Agreement => t!("Two values are chosen"),
+            _ => t!("An invariant is violated"),
+        };
+        html! { <p class="obstacle" title={invariant.violation()}>{ says }</p> }
+    });
+    let outcome = match cluster.chosen() {
+        _ if cluster.failure(Invariant::Agreement).is_some() => Html::default(),
+        None if obstacle.is_some() => Html::default(),
+        _ if setup.protocol.has_log() && advice.why.is_empty() => {
+            log_progress(page, run, &look, obstacle.is_some())
+        }
+        Some(vote) => chosen_line(cluster, &look, vote, violation.is_some()),
+        None => {
+            let why = html! { <span class="detail">{ look.prose(&advice.why) }</span> };
+            html! { <p class="open">{ th!("Nothing is chosen yet. {why}") }</p> }
+        }
+    };
+    html! {
+        <div class="status explains" role="status">
+            <div class="caption">{ caption }</div>
+            <div class="outcome">{ outcome }{ violation }{ obstacle }{ suggestions(page, dispatch, advice.moves) }</div>
+        </div>
+    }
+}
+
 /// Draws the line that says what an obstacle, such as too few acceptors being up, prevents, and why.
 fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
     let (cluster, is_log) = (run.cluster(), run.scenario().setup.protocol.has_log());
@@ -108,8 +174,12 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
         }
         _ => obstacle.to_string(),
     };
-    let says = t!("{label}: {text}.", label = effect, text = cause);
-    html! { <p class="obstacle" data-obstacle="">{ says }</p> }
+    let says = th!(
+        "{label}: {text}.",
+        label = html! { <strong>{ effect }</strong> },
+        text = Html::from(cause)
+    );
+    html! { <p class="obstacle" data-obstacle=""><span class="brief">{ says }</span></p> }
 }
 
 /// Says who leads a replicated log, or which of its slots are chosen.
@@ -175,7 +245,7 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
-            { text }{ with_space("") }{ next }
+            <span class="brief">{ text }{ with_space("") }{ next }</span>
         </p>
     }
 }

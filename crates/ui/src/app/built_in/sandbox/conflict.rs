@@ -1,0 +1,63 @@
+//! The card that the sandbox shows once two values are chosen: which step caused that, and what to do about it.
+
+use yew::prelude::*;
+
+use crate::app::browser::focus::focus_soon;
+use crate::app::look::Look;
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
+use crate::base::{t, tp};
+use crate::history::Run;
+use crate::view::conflict::conflict;
+
+/// Draws the card, if two values are chosen at the shown moment.
+pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -> Option<Html> {
+    let conflict = conflict(run, &look.names)?;
+    let heading = match conflict.slot {
+        Some(slot) => t!("Two values are chosen for slot {slot}"),
+        None => t!("Two values are chosen").into(),
+    };
+    let [first, second] = conflict.votes.map(|vote| {
+        let (value, ballot) = (look.names.value(vote.value), look.names.ballot(vote.ballot));
+        if vote.ballot.is_none() {
+            return crate::base::phrase![value];
+        }
+        tp!("{value} from ballot {ballot}")
+    });
+    let offer = |label: &'static str, class: Option<&'static str>, actions: Vec<Action>| {
+        let dispatch = dispatch.clone();
+        let onclick = move |_| {
+            // The card is about to disappear.
+            focus_soon(".controls .primary");
+            for action in &actions {
+                dispatch.dispatch(action.clone());
+            }
+        };
+        html! { <button type="button" {class} {onclick}>{ label }</button> }
+    };
+    let visit = conflict.cause.as_ref().map(|cause| {
+        let seek = Action::Time(TimeAction::SeekEvent(cause.event));
+        offer(t!("Go to that moment"), Some("primary"), vec![seek])
+    });
+    let bugs = run.scenario().setup.rules().into_iter();
+    let fixes: Vec<_> = bugs
+        .filter(|rule| !rule.is_variant())
+        .map(|rule| Action::Cluster(ClusterAction::SetMutation(rule, false)))
+        .collect();
+    let fix = match fixes.len() {
+        // The bugs are part of a challenge's rules.
+        _ if page.challenge.is_some() => None,
+        0 => None,
+        1 => Some(offer(t!("Remove the bug"), None, fixes)),
+        _ => Some(offer(t!("Remove the bugs"), None, fixes)),
+    };
+    let sentence = match conflict.cause {
+        Some(cause) => cause.sentence,
+        None => tp!("Both {first} and {second} have a quorum of votes."),
+    };
+    Some(html! {
+        <div class="conflict">
+            <p><strong>{ heading }</strong>{ " " }{ look.phrase(&sentence) }</p>
+            <div>{ visit }{ fix }</div>
+        </div>
+    })
+}

@@ -1,0 +1,87 @@
+//! The sandbox's caption, and the time that playback leaves for reading it.
+
+use std::cell::Cell;
+
+use crate::history::{LineId, Run};
+use crate::scenario::reading;
+use crate::simulation::{Millis, Names, Phrase};
+use crate::state::{Lessons, Page, ReadingPause};
+use crate::view::turning_points::TurningPoint;
+
+/// The time of the turning point that follows the shown one, which is simulated only once. Its key is the branch, the
+/// number of commands and the shown turning point.
+#[derive(Default)]
+pub(super) struct Lookahead(Cell<Option<(Key, Option<Millis>)>>);
+
+type Key = (LineId, usize, TurningPoint);
+
+impl Lookahead {
+    fn next_at(&self, run: &Run, point: TurningPoint) -> Option<Millis> {
+        let key = (run.line_id(), run.commands_done(), point);
+        let next = match self.0.get() {
+            Some((known, next)) if known == key => next,
+            _ => point.next_at(run),
+        };
+        self.0.set(Some((key, next)));
+        next
+    }
+}
+
+/// The sentence below the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Caption {
+    /// The sentence.
+    pub sentence: Phrase,
+    /// Whether it describes the violation of an invariant.
+    pub is_violation: bool,
+    /// Whether it describes a single step, which is also announced to screen readers.
+    pub is_step: bool,
+}
+
+impl Page {
+    /// Returns the sentence about the running experiment, the user's single step, or else the latest turning point.
+    pub fn caption(&self, run: &Run, names: &Names) -> Option<Caption> {
+        let plain = |sentence, is_step| Caption {
+            sentence,
+            is_violation: false,
+            is_step,
+        };
+        let point = TurningPoint::latest(run);
+        let step = self.step_sentence();
+        let is_step = step.is_some();
+        if let Some(step) = step {
+            if point.is_none_or(|point| point.event < run.last_step()) {
+                return Some(plain(step, true));
+            }
+        } else if let Some(text) = self.experiment_caption() {
+            return Some(plain(Phrase(vec![text.to_owned().into()]), false));
+        }
+        point.map(|point| Caption {
+            sentence: point.sentence(run, names),
+            is_violation: point.is_violation,
+            is_step,
+        })
+    }
+
+    /// Returns how long the caption needs, and when the next turning point replaces it.
+    pub(super) fn pause_for_caption(&self, run: &Run) -> Option<ReadingPause> {
+        if !self.explains_play() || self.plays_with_notes() || self.experiment_caption().is_some() {
+            return None;
+        }
+        let point = TurningPoint::latest(run)?;
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        // Manual delivery has no animation to slow down.
+        let next = if self.is_manual() {
+            None
+        } else {
+            self.tools.lookahead.next_at(run, point)
+        };
+        let fault = self.has_chaos(run).then(|| run.cluster().next_fault_at());
+        Some(ReadingPause {
+            duration: reading(&[point.sentence(run, &names).to_string()]).as_millis() as f64,
+            is_new: point.event >= run.last_step(),
+            from: point.at,
+            until: next.into_iter().chain(fault).min(),
+        })
+    }
+}
