@@ -1,20 +1,15 @@
 // @ts-check
-// The part of Share that asks where a figure is going, and offers what works there.
+// Share's pages for posts and pictures.
 
 import { take } from './downloads.js';
 import { showPreview } from './figure-preview.js';
 import { mark, t } from './i18n.js';
-import { exported, isLocal, make, sentences, shown, withFilm } from './run-files.js';
+import { exported, make, sentences, shown, withFilm } from './run-files.js';
 import { save } from './save.js';
 import { videoControls } from './video.js';
 
 /** @typedef {(text: string) => void} Say */
 
-const DESTINATIONS = [
-  ['site', mark('My own site')],
-  ['readme', mark('A README')],
-  ['platform', mark('Medium, Substack or dev.to')],
-];
 /** @type {Record<string, string>} */
 const VIEWS = {
   cluster: mark('Animated cluster'),
@@ -51,10 +46,21 @@ async function report(say, task) {
  * @param {Say} say
  * @param {() => Promise<string>} task
  */
-function button(label, say, task) {
+export function button(label, say, task) {
   const node = make('button', { type: 'button' }, label);
   node.addEventListener('click', () => report(say, task));
   return node;
+}
+
+/**
+ * A format, what it is good for, and the controls that save it.
+ * @param {string} title
+ * @param {string} purpose
+ * @param {HTMLElement[]} controls
+ */
+export function row(title, purpose, ...controls) {
+  const text = make('span', {}, make('b', {}, title), make('small', {}, purpose));
+  return make('div', { class: 'row' }, text, make('div', { class: 'actions' }, ...controls));
 }
 
 /**
@@ -101,10 +107,10 @@ const image = (/** @type {string} */ name) => `![${shown().title.replace(/[[\]\\
 
 /**
  * @param {Say} say
- * @param {Say} warn reports what the author should fix, whatever the destination
+ * @param {Say} warn reports what the author should fix
  * @param {string} view
  */
-function site(say, warn, view) {
+function figureForPost(say, warn, view) {
   const { field, show } = output('HTML');
   const stage = make('div', { class: 'figure-preview' });
   const figure = async () => {
@@ -137,17 +143,14 @@ function site(say, warn, view) {
   // The user has not asked for this preview, so its failure is not reported. Each button reports the cause if it persists.
   if (shown().narrated || view !== 'cluster')
     preview(WIDTHS[0][1], document.querySelector('.narration') !== null).catch(() => {});
+  const purpose = t('One small HTML file with captions and controls. It needs no server.');
+  const advice = t(
+    'On WordPress, paste it into a Custom HTML block. For Medium, Substack, a README or another site without scripts, save a picture instead.',
+  );
   return [
-    make('p', {}, t('A figure is one small HTML file with captions and controls. It needs no server.')),
-    make(
-      'p',
-      {},
-      t(
-        'On WordPress, paste it into a Custom HTML block. If your role or plan does not allow scripts, WordPress keeps only the captions and removes frames: upload a GIF instead, as for Medium.',
-      ),
-    ),
-    make('div', { class: 'actions' }, saveFigure, copy, ...previews),
+    row(t('Figure'), purpose, saveFigure, copy, ...previews),
     field,
+    make('p', { class: 'nothing' }, advice),
     stage,
   ];
 }
@@ -160,15 +163,21 @@ function readme(say) {
     show(image(name));
     return sentences(says, t('Commit it beside your README, and add this line.'));
   });
-  return [
-    make('p', {}, t('An animated SVG plays as an image on GitHub and GitLab, with its captions.')),
-    make('div', { class: 'actions' }, saveSvg),
-    field,
+  return [row(t('Animated SVG'), t('Plays in a README on GitHub and GitLab.'), saveSvg), field];
+}
+
+/** @param {Say} say */
+function timedDiagram(say) {
+  const formats = [
+    ['svg', t('Download SVG')],
+    ['png', t('Download PNG')],
   ];
+  const buttons = formats.map(([format, label]) => button(label, say, async () => (await take(format, 'cluster')).says));
+  return row(t('Timed diagram'), t('The run so far, for slides.'), ...buttons);
 }
 
 /**
- * Returns the panes for a README and for a platform, for a view that is a still picture.
+ * Returns the formats of a view that is a still picture.
  * @param {Say} say
  * @param {string} view
  */
@@ -186,15 +195,10 @@ function stills(say, view) {
   });
   const savePng = button(t('Download PNG'), say, async () => (await take('png', view)).says);
   return [
-    [
-      make('p', {}, t('An SVG shows on GitHub and GitLab, in the reader’s theme.')),
-      make('div', { class: 'actions' }, saveSvg, ...(view === 'log' ? [] : [copy])),
-      field,
-    ],
-    [
-      make('p', {}, t('These sites allow neither scripts nor SVG. Upload a PNG.')),
-      make('div', { class: 'actions' }, savePng),
-    ],
+    row('PNG', t('For slides, Medium, Substack and dev.to.'), savePng),
+    row('SVG', t('An SVG shows on GitHub and GitLab, in the reader’s theme.'), saveSvg),
+    ...(view === 'log' ? [] : [row(t('Text'), t('For a README or a comment.'), copy)]),
+    field,
   ];
 }
 
@@ -202,7 +206,7 @@ function stills(say, view) {
  * @param {Say} say
  * @param {AbortSignal} closed
  */
-function platform(say, closed) {
+function animations(say, closed) {
   let isBusy = false;
   const gif = button(t('Save as GIF'), say, async () => {
     if (isBusy) return t('The GIF is still being encoded.');
@@ -250,20 +254,9 @@ function platform(say, closed) {
   });
   const { controls, stop } = videoControls(say);
   closed.addEventListener('abort', stop);
-  const link = isLocal ? t('The link above works only on your computer.') : t('Put the link above in its caption.');
   return [
-    make(
-      'p',
-      {},
-      sentences(
-        t(
-          'These sites allow neither scripts nor frames, and not all accept video. Upload a GIF, which gets a lower frame rate if it would exceed 500 frames or 10 MB.',
-        ),
-        link,
-      ),
-    ),
-    make('div', { class: 'actions' }, gif, progress),
-    controls,
+    row('GIF', t('For Medium, Substack and dev.to.'), gif, progress),
+    row(t('Video'), t('For slides and social media.'), controls),
   ];
 }
 
@@ -287,37 +280,20 @@ customElements.define(
       const picture = /** @type {HTMLSelectElement} */ (make('select', {}, ...options));
       // A diagram that the user is looking at is most likely what they want to publish.
       picture.value = document.querySelector('paxos-diagram')?.getAttribute('view') ?? (authors || 'cluster');
-      const panes = DESTINATIONS.map(() => make('div'));
+      const formats = make('div');
       const fill = () => {
         const view = picture.value || 'cluster';
         this.#closed.abort();
         const { signal } = (this.#closed = new AbortController());
         say('');
-        const others = view === 'cluster' ? [readme(say), platform(say, signal)] : stills(say, view);
-        [site(say, warn, view), ...others].forEach((parts, index) => panes[index].replaceChildren(...parts));
+        if (this.getAttribute('kind') === 'post') formats.replaceChildren(...figureForPost(say, warn, view));
+        else if (view !== 'cluster') formats.replaceChildren(...stills(say, view));
+        else formats.replaceChildren(timedDiagram(say), ...animations(say, signal), ...readme(say));
       };
       picture.addEventListener('change', fill);
       fill();
-      const choose = (/** @type {number} */ chosen) =>
-        panes.forEach((pane, index) => {
-          pane.hidden = index !== chosen;
-        });
-      const choices = DESTINATIONS.map(([value, label], index) => {
-        const input = make('input', { type: 'radio', name: 'destination', value, ...(index ? {} : { checked: '' }) });
-        input.addEventListener('change', () => {
-          choose(index);
-          say('');
-        });
-        return make('label', { class: 'check' }, input, make('span', {}, t(label)));
-      });
-      choose(0);
-      this.replaceChildren(
-        make('label', { class: 'field' }, make('span', {}, t('Picture')), picture),
-        make('fieldset', {}, make('legend', {}, t('Where is the figure going?')), ...choices),
-        warning,
-        said,
-        ...panes,
-      );
+      const choice = make('label', { class: 'field' }, make('span', {}, t('Picture')), picture);
+      this.replaceChildren(choice, warning, formats, said);
     }
 
     disconnectedCallback() {

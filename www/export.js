@@ -1,46 +1,38 @@
-// Taking the run along in other formats. Loaded when the dialog Share is opened, and the core when
-// the first format is asked for.
+// @ts-check
+// Share's page for data. Loaded when the dialog is opened, and the core when the first format is asked for.
 
-import './destinations.js';
+import { button, row } from './destinations.js';
 import { take } from './downloads.js';
 import { mark, t } from './i18n.js';
-import { shown } from './run-files.js';
+import { make, shown } from './run-files.js';
 
 const FORMATS = [
-  ['svg', mark('Timed diagram, SVG')],
-  ['png', mark('Timed diagram, PNG')],
-  ['mermaid', 'Mermaid'],
-  ['shiviz', mark('ShiViz log')],
-  ['itf', mark('ITF trace')],
-  ['tla', mark('TLA+ model')],
-  ['scenario', mark('Scenario')],
+  ['scenario', mark('Scenario'), mark('Opens in the playground and on the command line.')],
+  ['mermaid', 'Mermaid', mark('A sequence diagram for Markdown.')],
+  ['shiviz', mark('ShiViz log'), mark('Events with vector clocks.')],
+  ['itf', mark('ITF trace'), mark('The states of the run, for Apalache and Quint.')],
+  ['tla', mark('TLA+ model'), mark('This cluster, for the TLC model checker.')],
 ];
 
 /** Formats that speak of ballots, which first-vote-wins and programs do not have. */
 const WITH_BALLOTS = ['itf', 'tla'];
 
-customElements.define('paxos-export', class extends HTMLElement {
-  connectedCallback() {
-    const said = document.createElement('p');
-    said.setAttribute('role', 'status');
-    const actions = document.createElement('div');
-    actions.className = 'actions';
-    const { protocol } = shown();
-    for (const [format, label] of FORMATS) {
-      if (['first-vote', 'program'].includes(protocol) && WITH_BALLOTS.includes(format)) continue;
-      const button = document.createElement('button');
-      button.type = 'button';
-      button.textContent = t(label);
-      button.addEventListener('click', async () => {
-        said.textContent = t('Exporting…');
-        try {
-          said.textContent = (await take(format, ['svg', 'png'].includes(format) ? 'cluster' : undefined)).says;
-        } catch (error) {
-          said.textContent = t('The export failed: {reason}.', { reason: error.message });
-        }
+customElements.define(
+  'paxos-export',
+  class extends HTMLElement {
+    connectedCallback() {
+      const said = make('p', { role: 'status' });
+      const say = (/** @type {string} */ text) => {
+        said.textContent = text;
+      };
+      const hasBallots = !['first-vote', 'program'].includes(shown().protocol);
+      const offered = FORMATS.filter(([format]) => hasBallots || !WITH_BALLOTS.includes(format));
+      const rows = offered.map(([format, name, purpose]) => {
+        const save = button(t('Download'), say, async () => (await take(format)).says);
+        save.setAttribute('aria-label', t('Download {format}', { format: t(name) }));
+        return row(t(name), t(purpose), save);
       });
-      actions.append(button);
+      this.replaceChildren(...rows, said);
     }
-    this.replaceChildren(actions, said);
-  }
-});
+  },
+);

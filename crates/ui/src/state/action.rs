@@ -201,7 +201,7 @@ pub enum OpenAction {
     Sandbox,
     /// The sandbox with the starting cluster of a protocol.
     Starter(ProtocolName),
-    /// Five servers under manual delivery.
+    /// Five servers, each with all three roles.
     Servers,
     /// A text script, in its panel.
     Script(String),

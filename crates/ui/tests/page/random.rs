@@ -89,6 +89,8 @@ fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
 fn chaos_is_off_after_undo_returns_to_manual_delivery() {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Servers));
+    user.act(Action::Delivery(DeliveryAction::Manual));
+    user.propose("S1", "X");
     user.act(Action::Delivery(DeliveryAction::Timed));
     user.act(Action::Cluster(ClusterAction::SetChaos(true)));
     assert!(user.page.has_chaos(&user.run()));

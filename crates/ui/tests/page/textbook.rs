@@ -15,6 +15,20 @@ fn open(action: OpenAction) -> User {
     user
 }
 
+fn open_servers_for_manual_delivery() -> User {
+    let mut user = open(OpenAction::Servers);
+    user.act(Action::Delivery(DeliveryAction::Manual));
+    user
+}
+
+#[test]
+fn five_servers_open_ready_to_play() {
+    let mut user = open(OpenAction::Servers);
+    assert!(!user.page.is_manual());
+    user.play();
+    assert_eq!(user.chosen().as_deref(), Some("X"));
+}
+
 fn start(user: &mut User, name: &str, round: Option<&str>) {
     if let Some(round) = round {
         user.act(Action::Delivery(DeliveryAction::SetRound(round.into())));
@@ -50,7 +64,7 @@ fn deliver(user: &mut User, from: &str, kind: Kind, receivers: &[&str]) {
 
 #[test]
 fn a_run_by_hand_gives_the_lecture_as_text() {
-    let mut user = open(OpenAction::Servers);
+    let mut user = open_servers_for_manual_delivery();
     start(&mut user, "S1", Some("3"));
     deliver(&mut user, "S1", Kind::Prepare, &["S1", "S2", "S3"]);
     deliver(&mut user, "S1", Kind::Accept, &["S3"]);
@@ -75,7 +89,7 @@ fn a_run_by_hand_gives_the_lecture_as_text() {
 
 #[test]
 fn a_round_is_refused_or_changed_without_altering_the_past() {
-    let mut user = open(OpenAction::Servers);
+    let mut user = open_servers_for_manual_delivery();
     start(&mut user, "S1", Some("3"));
     for wrong in ["3", "x", "0", "4000000000"] {
         start(&mut user, "S1", Some(wrong));
@@ -126,7 +140,7 @@ fn the_stage_follows_the_text_and_no_text_is_lost() {
 
 #[test]
 fn the_cluster_and_its_values_travel_to_the_editor() {
-    let mut user = open(OpenAction::Servers);
+    let mut user = open_servers_for_manual_delivery();
     start(&mut user, "S2", None);
     let url = user.page.code_url();
     let run: Run = Run::from_link(url.strip_prefix("./?code=paxos#").unwrap()).unwrap();
@@ -155,7 +169,7 @@ fn a_lone_proposer_gets_a_rival_in_the_editor() {
 
 #[test]
 fn picking_a_round_after_an_undo_keeps_a_proposer_that_has_joined() {
-    let mut user = open(OpenAction::Servers);
+    let mut user = open_servers_for_manual_delivery();
     start(&mut user, "S1", None);
     start(&mut user, "S2", None);
     user.undo();

@@ -1,15 +1,18 @@
-//! The Share dialog: a link to the shown run, or a file if the link would be too long. `www/export.js` is loaded on
-//! demand, and adds buttons for other formats, such as images.
+//! The Share dialog: a link to the shown run, or a file if the link would be too long, and one page each for posts,
+//! pictures and data. `www/export.js` is loaded on demand, and fills those pages.
 
 use std::rc::Rc;
 
+use icondata_lu as lu;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlInputElement, Url, Window};
 use yew::prelude::*;
 
+use crate::app::browser::focus::focus_soon;
 use crate::app::rich_text::th;
-use crate::app::widgets::buttons::{button, manual_link, plain_button};
+use crate::app::widgets::buttons::{manual_link, press};
+use crate::app::widgets::icon::{Icon, icon};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::simulation::Millis;
@@ -111,6 +114,7 @@ pub fn Share(props: &ShareProps) -> Html {
     // Capture the moment at which the dialog opened.
     let shared = use_memo((), |()| Shared::of(&props.page));
     let copied = use_state_eq(|| None);
+    let topic = use_state_eq(|| None);
     let field = use_node_ref();
     let again = {
         let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
@@ -152,24 +156,110 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     html! {
         <>
-            { moment }
+            if topic.is_none() { { moment } }
             // A comparison of two runs cannot be exported, because the formats hold only one run.
             if !compares {
-                <section class="destinations" aria-label={t!("Figure")}>
-                    <@{"paxos-destinations"} />
-                    <p class="live-element">
-                        { button(&props.dispatch, open(Dialog::Embed), None, t!("Embed in your page").into(), None) }
-                        { " " }{ live_element() }
-                    </p>
-                </section>
-                <section aria-labelledby="take-along">
-                    <h3 id="take-along">{ t!("Export") }</h3>
-                    <p>{ t!("Export the run so far for slides and other tools.") }</p>
-                    <@{"paxos-export"}>{ loading_placeholder() }</@>
-                    <script type="module" src="./export.js"></script>
-                </section>
+                { topics(&topic, &props.dispatch) }
+                <script type="module" src="./export.js"></script>
             }
         </>
+    }
+}
+
+/// A page of the dialog.
+#[derive(Clone, Copy, PartialEq)]
+enum Topic {
+    Post,
+    Picture,
+    Data,
+}
+
+impl Topic {
+    /// Returns its class, icon, title and explanation.
+    fn parts(self) -> (&'static str, Icon, &'static str, &'static str) {
+        match self {
+            Self::Post => (
+                "post",
+                lu::LuNewspaper,
+                t!("Put it in a post"),
+                t!("A figure that plays, or the live cluster"),
+            ),
+            Self::Picture => (
+                "pictures",
+                lu::LuImage,
+                t!("Save a picture"),
+                t!("Diagram, GIF or video"),
+            ),
+            Self::Data => (
+                "data",
+                lu::LuFileJson,
+                t!("Export data"),
+                t!("Scenario, Mermaid and more"),
+            ),
+        }
+    }
+}
+
+/// Draws a row that leads to another page. Its explanation is its accessible description.
+fn row(
+    (id, symbol, title, explanation): (&'static str, Icon, &'static str, &'static str),
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    let about = format!("about-{id}");
+    html! {
+        <button type="button" class="row" data-topic={id} aria-label={title} aria-describedby={about.clone()} {onclick}>
+            { icon(symbol) }<span><b>{ title }</b><small id={about}>{ explanation }</small></span>{ icon(lu::LuChevronRight) }
+        </button>
+    }
+}
+
+/// Draws the rows that open the pages, or the open page with the way back.
+fn topics(shown: &UseStateHandle<Option<Topic>>, dispatch: &Dispatch) -> Html {
+    let go = |topic: Option<Topic>, focus: &'static str| {
+        let shown = shown.setter();
+        Callback::from(move |_: MouseEvent| {
+            shown.set(topic);
+            focus_soon(focus);
+        })
+    };
+    let Some(topic) = **shown else {
+        let entry = |topic: Topic| row(topic.parts(), go(Some(topic), ".share .back"));
+        return html! { <div class="topics">{ for [Topic::Post, Topic::Picture, Topic::Data].map(entry) }</div> };
+    };
+    let (id, _, title, _) = topic.parts();
+    let (opener, content) = match topic {
+        Topic::Post => {
+            let live = (
+                "live",
+                lu::LuCode,
+                t!("Embed in your page"),
+                t!("The live cluster lets readers change the run, and needs a hosted playground."),
+            );
+            let content = html! {
+                <>
+                    <@{"paxos-destinations"} kind="post">{ loading_placeholder() }</@>
+                    <div class="live-element">{ row(live, press(dispatch, open(Dialog::Embed), None)) }<p class="nothing">{ manual_links() }</p></div>
+                </>
+            };
+            ("[data-topic=post]", content)
+        }
+        Topic::Picture => (
+            "[data-topic=pictures]",
+            html! { <@{"paxos-destinations"} kind="picture">{ loading_placeholder() }</@> },
+        ),
+        Topic::Data => (
+            "[data-topic=data]",
+            html! { <@{"paxos-export"}>{ loading_placeholder() }</@> },
+        ),
+    };
+    html! {
+        <section class="destinations" data-page={id} aria-labelledby="share-topic">
+            <div class="topic">
+                <button type="button" class="icon back" aria-label={t!("Back")} onclick={go(None, opener)}>{ icon(lu::LuArrowLeft) }</button>
+                <h3 id="share-topic">{ title }</h3>
+            </div>
+            { content }
+        </section>
     }
 }
 
@@ -191,12 +281,14 @@ fn link_section(
     };
     html! {
         <>
-            <p>{ if compares { t!("Anyone who opens this link sees these two runs side by side.") } else { translate(PARTS.sharing.link_contents) } }</p>
             <p class="address">
                 <input ref={field} type="text" readonly=true aria-label={t!("URL" @ "Link")} value={link.to_owned()} />
-                { plain_button(t!("Copy").into(), again.reform(|_: MouseEvent| ())) }
+                <button type="button" class="primary" onclick={again.reform(|_: MouseEvent| ())}>
+                    if copied == Some(true) { { icon(lu::LuCheck) }{ t!("Copied") } } else { { icon(lu::LuCopy) }{ t!("Copy") } }
+                </button>
             </p>
-            <p role="status">{ copy_status }</p>
+            <p class="nothing">{ if compares { t!("Anyone who opens this link sees these two runs side by side.") } else { translate(PARTS.sharing.link_contents) } }</p>
+            <p role="status" class={classes!((copied != Some(false)).then_some("unseen"))}>{ copy_status }</p>
             if length > COMFORTABLE {
                 <p>{ t!("The link has {length} characters. Some email and chat apps cut off links longer than {limit}, so check that it arrives intact.", limit = COMFORTABLE) }</p>
             }
@@ -210,12 +302,10 @@ fn revoke(shared: &Rc<Shared>) {
     }
 }
 
-/// Describes the live element, with links to the manual.
-fn live_element() -> Html {
+/// Links to the pages of the manual about posts.
+fn manual_links() -> Html {
     let figures = manual_link("figures.html", t!("opens English" @ "figures"));
     let embedding = manual_link("embedding.html", t!("opens English" @ "embedding"));
     let scripts = manual_link("posts.html", t!("opens English" @ "scripts in Markdown"));
-    th!(
-        "The live element lets readers change the run, and needs a hosted playground. The manual explains {figures}, {embedding} and {scripts}."
-    )
+    th!("The manual explains {figures}, {embedding} and {scripts}.")
 }

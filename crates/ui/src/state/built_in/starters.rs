@@ -1,15 +1,15 @@
 //! Opens the starting clusters of the built-in protocols.
 
-use crate::base::t;
+use crate::base::{ProcessId, t};
 use crate::protocol::ProtocolName;
 use crate::scenario::text::SERVER;
-use crate::simulation::{Network, ProcessSpec, Setup};
+use crate::simulation::{ProcessSpec, Setup};
 use crate::state::runs::history::OPEN;
 use crate::state::{Build, Editing, OpenAction, Page, Runs};
 use crate::view::registry::profile;
 
 impl Page {
-    /// Opens five servers, S1 to S5, under manual delivery.
+    /// Opens five servers, S1 to S5, with a value ready to propose.
     pub(super) fn open_servers(&mut self) {
         let server = |number| ProcessSpec {
             name: format!("S{number}").into(),
@@ -17,7 +17,6 @@ impl Page {
         };
         let mut setup = Setup {
             processes: (1..=5).map(server).collect(),
-            network: Network::in_hand(),
             ..Setup::default()
         };
         (
@@ -25,6 +24,7 @@ impl Page {
             setup.extensions.is_loopback_off,
         ) = (true, true);
         self.open_cluster(setup);
+        self.set_draft(ProcessId(0), "X".into());
     }
 
     /// Switches to a protocol's sandbox: to the run that the user last had in that sandbox, or else to its starting

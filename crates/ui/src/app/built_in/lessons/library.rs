@@ -1,5 +1,7 @@
-//! The library dialog: the built-in scenarios, the user's other runs and files, and an editor for the scenario's JSON.
+//! The library dialog: the built-in scenarios, new clusters, the user's other runs and files, and an editor for the
+//! scenario's JSON.
 
+use icondata_lu as lu;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -14,15 +16,18 @@ use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in};
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
-use crate::app::browser::storage;
+use crate::app::browser::storage::{self, LAST_PROGRAM, tab_storage};
 use crate::app::built_in::session::storage::recovered_sessions;
 use crate::app::built_in::sharing::{file_of_run, to_json};
 use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::save;
 use crate::app::state::{
-    Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, Runs, matches_query,
+    Action, CoursePosition, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, Runs,
+    matches_query,
 };
 use crate::app::widgets::dialog::{self, dialog};
+use crate::app::widgets::icon::{Icon, icon};
+use crate::protocol::ProtocolName;
 use crate::simulation::shorten;
 use crate::view::title::of_scenario as title;
 
@@ -101,17 +106,21 @@ pub fn Library(props: &LibraryProps) -> Html {
     let found = Vec::from_iter(found);
     html! {
         <>
-            <p>{ th!("Each lesson builds on the previous one. Prefer to read? {article} and {sequel}", article = paxos_article(), sequel = log_article()) }</p>
-            { starting_points(dispatch) }
+            <div class="catalog">
+                { starting_points(dispatch) }
+                <div>
+                    <input type="search" aria-label={t!("Search scenarios")} placeholder={t!("search: crash, duel, quorum")} value={(*word).clone()} {oninput} />
+                    <p class="unseen" role="status">
+                        { if wanted.is_empty() { String::new() } else { t!("{count} scenario" | "{count} scenarios", count = found.len()) } }
+                    </p>
+                    if found.is_empty() {
+                        <p class="nothing">{ t!("No scenario matches.") }</p>
+                    }
+                    <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />
+                    <p class="nothing">{ th!("Each lesson builds on the previous one. Prefer to read? {article} and {sequel}", article = paxos_article(), sequel = log_article()) }</p>
+                </div>
+            </div>
             { other_runs(page, dispatch) }
-            <input type="search" aria-label={t!("Search scenarios")} placeholder={t!("search: crash, duel, quorum")} value={(*word).clone()} {oninput} />
-            <p class="unseen" role="status">
-                { if wanted.is_empty() { String::new() } else { t!("{count} scenario" | "{count} scenarios", count = found.len()) } }
-            </p>
-            if found.is_empty() {
-                <p class="nothing">{ t!("No scenario matches.") }</p>
-            }
-            <ScenarioList {found} is_searching={!wanted.is_empty()} open={open} {onopen} />
             <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
         </>
     }
@@ -135,28 +144,42 @@ fn run_details(run: &Run) -> String {
     details.join(" · ")
 }
 
-/// Draws buttons for the user's other runs, newest first. A run with notes opens in the note editor.
+/// Draws buttons for the user's other runs, newest first. A run with notes opens in the note editor. Runs that only
+/// change a lesson, as its exercise asks, are folded away.
 fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let others = session.runs().iter().enumerate().rev();
     let others = others.filter(|(_, run)| run.id() != session.run().id() && Page::is_own_run(run));
-    let runs = others.map(|(index, run)| {
+    let (exercises, own): (Vec<_>, Vec<_>) = others
+        .partition(|(_, run)| CoursePosition::is_in_course(&run.scenario().id) && !run.has_notes());
+    let entry = |&(index, run): &(usize, &Run)| {
         let show = Action::History(HistoryAction::ShowRun(run.id()));
         let onclick = match run.has_notes() {
             true => edit_notes(dispatch, run.id()),
             false => press(dispatch, show, None),
         };
-        let title = t!("Run {number}: {title}", number = index + 1, title = shorten(&shown_title(page, run), 60)) + " ";
-        html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
-    });
-    let buttons = Vec::from_iter(runs);
+        let title = t!(
+            "Run {number}: {title}",
+            number = index + 1,
+            title = shorten(&shown_title(page, run), 60)
+        ) + " ";
+        html! { <button type="button" class="row" {onclick}><span>{ title }<small>{ run_details(run) }</small></span></button> }
+    };
     html! {
-        if !buttons.is_empty() {
-            <section class="own" aria-label={t!("Your other runs")}>
-                <h3>{ t!("Your other runs") }</h3>
-                <div class="other-runs">{ buttons }</div>
-            </section>
-        }
+        <>
+            if !own.is_empty() {
+                <section class="own" aria-label={t!("Your other runs")}>
+                    <h3>{ t!("Your other runs") }</h3>
+                    <div class="other-runs">{ for own.iter().map(entry) }</div>
+                </section>
+            }
+            if !exercises.is_empty() {
+                <details class="fold">
+                    <summary><h3>{ t!("Lessons that you changed") }</h3><small>{ exercises.len() }</small></summary>
+                    <div class="other-runs">{ for exercises.iter().map(entry) }</div>
+                </details>
+            }
+        </>
     }
 }
 
@@ -173,10 +196,6 @@ fn FilesSection(props: &LibraryProps) -> Html {
         let (editing, next) = (editing.setter(), !*editing);
         Callback::from(move |_: MouseEvent| editing.set(next))
     };
-    let opens = |dialog: Dialog| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(dialog::open(dialog)))
-    };
     html! {
         <section class="own" aria-label={t!("Your files")}>
             <h3>{ t!("Your files") }</h3>
@@ -184,9 +203,6 @@ fn FilesSection(props: &LibraryProps) -> Html {
                 <OpenFiles label={t!("Open a file")} dispatch={dispatch.clone()} />
                 { plain_button(t!("Save scenario").into(), onsave) }
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ t!("Edit scenario") }</button>
-                // The Share dialog has the buttons that export a run.
-                { plain_button(t!("Export this run").into(), opens(Dialog::Share)) }
-                { plain_button(t!("opens English" @ "Check your implementation").into(), opens(Dialog::Trace)) }
             </div>
             if *editing {
                 <Editor page={page.clone()} dispatch={dispatch.clone()} />
@@ -290,15 +306,30 @@ fn RecoveredSessions() -> Html {
     }
 }
 
+/// Draws the ways to start a new cluster, and the tools that are not about one lesson.
 fn starting_points(dispatch: &Dispatch) -> Html {
-    let start = |label: &'static str, action| {
-        plain_button(label.into(), press(dispatch, Action::Open(action), None))
+    let entry = |symbol: Icon, label: &'static str, action: Action| {
+        html! { <button type="button" onclick={press(dispatch, action, None)}>{ icon(symbol) }{ label }</button> }
     };
+    let start = |symbol, label, action| entry(symbol, label, Action::Open(action));
+    let last = tab_storage().and_then(|storage| storage.get_item(LAST_PROGRAM).ok()?);
+    let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
-        <div class="actions">
-            { start(t!("Start with a blank canvas"), OpenAction::Blank) }
-            { start(t!("Five servers, S1 to S5"), OpenAction::Servers) }
-            { start(t!("Write a run as text"), OpenAction::Script(example())) }
+        <div class="starts">
+            <div role="group" aria-labelledby="new-cluster">
+                <h3 id="new-cluster">{ t!("New cluster") }</h3>
+                { start(lu::LuCircleDot, "Paxos", OpenAction::Starter(ProtocolName::Paxos)) }
+                { start(lu::LuRows3, "Multi-Paxos", OpenAction::Starter(ProtocolName::MultiPaxos)) }
+                { start(lu::LuServer, t!("Five servers"), OpenAction::Servers) }
+                { start(lu::LuSquareDashed, t!("Blank canvas"), OpenAction::Blank) }
+                { start(lu::LuType, t!("From text"), OpenAction::Script(example())) }
+                <a {href}>{ icon(lu::LuCode) }{ t!("opens English" @ "Your code") }</a>
+            </div>
+            <div role="group" aria-labelledby="go-further">
+                <h3 id="go-further">{ t!("Go further") }</h3>
+                { entry(lu::LuTrophy, t!("Challenges"), dialog::open(Dialog::Challenges)) }
+                { entry(lu::LuFileCheck, t!("opens English" @ "Check your implementation"), dialog::open(Dialog::Trace)) }
+            </div>
         </div>
     }
 }

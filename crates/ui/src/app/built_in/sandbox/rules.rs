@@ -1,5 +1,5 @@
-//! The Rules tab: switches that break rules of Paxos, grouped by role, and collapsible sections for the pseudocode and
-//! the invariants.
+//! The Rules tab: switches for the bugs that matter most, and collapsible sections for all bugs and variants, the
+//! pseudocode and the invariants.
 //!
 //! An `AnyMutation` is one such switch: it breaks a rule, or replaces it with a safe variant. `has_rule` says that the
 //! switch is on.
@@ -9,18 +9,51 @@ use yew::prelude::*;
 use crate::app::browser::dom::closest;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
-use crate::app::rich_text::{th, with_space};
+use crate::app::rich_text::with_space;
 use crate::app::state::Suggestion;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
 };
 use crate::app::widgets::buttons::button;
 use crate::base::i18n::translate;
-use crate::base::t;
+use crate::base::{mark, t};
 use crate::history::Run;
-use crate::protocol::{AnyMutation, Invariant};
+use crate::protocol::AnyMutation::{Multi, Single};
+use crate::protocol::{AnyMutation, Invariant, Mutation, multi};
 use crate::simulation::{Setup, shorten_name};
 use crate::view::pseudocode::{self, Line, ran};
+
+/// The bugs that the tab leads with, by role. Each label continues its group's title.
+#[rustfmt::skip]
+const FEATURED: [(&str, &[(AnyMutation, &str)]); 4] = [
+    (mark!("Proposers"), &[
+        (Single(Mutation::OwnValueAlways), mark!("Insist on their own value")),
+        (Single(Mutation::LowestVote), mark!("Adopt the lowest reported vote")),
+        (Single(Mutation::SharedBallots), mark!("Share ballot numbers")),
+        (Single(Mutation::CountsMessages), mark!("Count messages, not acceptors")),
+    ]),
+    (mark!("Leaders"), &[
+        (Multi(multi::Mutation::NoPhase1), mark!("Skip phase 1")),
+        (Multi(multi::Mutation::OwnValueAlways), mark!("Ignore reported votes")),
+        (Multi(multi::Mutation::GapLeftOpen), mark!("Leave gaps open")),
+        (Multi(multi::Mutation::AckAtFirstVote), mark!("Reply after one vote")),
+    ]),
+    (mark!("Acceptors"), &[
+        (Single(Mutation::Amnesia), mark!("Forget everything in a crash")),
+        (Single(Mutation::AcceptIgnoresPromise), mark!("Ignore their promises")),
+        (Single(Mutation::PromiseHidesVote), mark!("Hide their votes")),
+        (Multi(multi::Mutation::Amnesia), mark!("Forget everything in a crash")),
+        (Multi(multi::Mutation::AcceptIgnoresPromise), mark!("Vote below their promise")),
+    ]),
+    (mark!("Replicas"), &[
+        (Multi(multi::Mutation::ExecutesOutOfOrder), mark!("Execute slots out of order")),
+    ]),
+];
+
+fn is_featured(rule: AnyMutation) -> bool {
+    let mut all = FEATURED.iter().flat_map(|(_, rules)| *rules);
+    all.any(|(featured, _)| *featured == rule)
+}
 
 /// Returns the pseudocode of each role and of each enabled extension.
 fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
@@ -49,33 +82,6 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         let validation = validation.filter(|its| its.rule.as_deref() == Some(line.id))?;
         validation.place.as_deref()
     };
-    let suggestion = page.lesson().and_then(Suggestion::of);
-    let possible = setup.possible_rules();
-    let group = |(name, lines): &(&'static str, Vec<Line>)| {
-        let of_line = |line: &Line| {
-            let rules = possible.iter().filter(|rule| rule.line() == line.id);
-            rules.map(|rule| (*rule, line.text)).collect::<Vec<_>>()
-        };
-        let rules: Vec<_> = lines.iter().flat_map(of_line).collect();
-        let changed = rules
-            .iter()
-            .filter(|(rule, _)| setup.has_rule(*rule))
-            .count();
-        let is_suggested =
-            |(rule, _): &(AnyMutation, _)| suggestion == Some(Suggestion::Rule(*rule));
-        let open = changed > 0 || rules.iter().any(is_suggested);
-        let remark = match changed {
-            0 => rules.len().to_string(),
-            _ => t!("{changed} of {count} changed", count = rules.len()),
-        };
-        html! {
-            if !rules.is_empty() {
-                <Fold title={t!("{part} rules", part = name)} {remark} {open}>
-                    { for rules.iter().map(|&(rule, line)| switch(setup, dispatch, rule, line, is_suggested(&(rule, line)), !page.is_experiment())) }
-                </Fold>
-            }
-        }
-    };
     let listing = |(name, lines): &(&'static str, Vec<Line>)| {
         html! {
             <>
@@ -98,13 +104,76 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <section class="rules" aria-label={t!("Rules")}>
-            <p class="nothing">{ t!("Open a group and check a rule to break it. The run then starts over.") }</p>
-            { for parts.iter().map(group) }
+            { featured(page, setup, dispatch) }
+            { all_rules(setup, &parts, dispatch) }
             <Fold title={t!("Pseudocode")} remark="" open={validation.is_some()}>
                 { for parts.iter().map(listing) }
             </Fold>
             <Fold title={t!("Invariants")} {remark} open=false>{ invariants(run, dispatch) }</Fold>
         </section>
+    }
+}
+
+/// Draws the featured bugs of the run's protocol, and the rule that the lesson suggests.
+fn featured(page: &Page, setup: &Setup, dispatch: &Dispatch) -> Html {
+    let possible = setup.possible_rules();
+    let suggested = match page.lesson().and_then(Suggestion::of) {
+        Some(Suggestion::Rule(rule)) if possible.contains(&rule) => Some(rule),
+        _ => None,
+    };
+    let row = |rule: AnyMutation, label: &'static str| {
+        let is_suggested = suggested == Some(rule);
+        html! {
+            <div class={classes!("switch", is_suggested.then_some("suggested"))} data-rule={rule.name()} title={rule.meaning()}>
+                { switch(setup, dispatch, rule, label) }
+                // The hint stays after the change, so that the rows below it do not move.
+                if is_suggested { <p class="task" aria-hidden="true">{ t!("Switch this rule, then press Play.") }</p> }
+            </div>
+        }
+    };
+    let group = |(title, rules): (&'static str, &[(AnyMutation, &'static str)])| {
+        let offered = rules.iter().filter(|(rule, _)| possible.contains(rule));
+        let rows = Vec::from_iter(offered.map(|&(rule, label)| row(rule, translate(label))));
+        html! { if !rows.is_empty() { <h2>{ translate(title) }</h2>{ rows } } }
+    };
+    let hint = if possible.is_empty() {
+        t!("This protocol has no bugs to switch on.")
+    } else {
+        t!("Switch on a bug, and the run starts over with it.")
+    };
+    html! {
+        <div class="featured">
+            <p class="nothing">{ hint }</p>
+            if let Some(rule) = suggested && !is_featured(rule) { { row(rule, rule.label()) } }
+            { for FEATURED.map(group) }
+        </div>
+    }
+}
+
+/// Draws the section with every bug and variant, in the order of the pseudocode.
+fn all_rules(setup: &Setup, parts: &[(&'static str, Vec<Line>)], dispatch: &Dispatch) -> Html {
+    let (possible, changed) = (setup.possible_rules(), setup.rules());
+    let group = |(name, lines): &(&'static str, Vec<Line>)| {
+        let rows = lines.iter().flat_map(|line| {
+            let rules = possible.iter().filter(|rule| rule.line() == line.id);
+            rules.map(|rule| explained_switch(setup, dispatch, *rule, line.text))
+        });
+        let rows = Vec::from_iter(rows);
+        html! { if !rows.is_empty() { <h3>{ t!("{part} rules", part = name) }</h3>{ rows } } }
+    };
+    let title = t!(
+        "{count} bug or variant" | "All {count} bugs and variants",
+        count = possible.len()
+    );
+    let remark = match changed.len() {
+        0 => String::new(),
+        count => t!("{count} switched on" | "{count} switched on"),
+    };
+    let open = !changed.into_iter().all(is_featured);
+    html! {
+        if !possible.is_empty() {
+            <Fold {title} {remark} {open}>{ for parts.iter().map(group) }</Fold>
+        }
     }
 }
 
@@ -129,16 +198,31 @@ fn Fold(props: &FoldProps) -> Html {
     }
 }
 
-/// Draws the checkbox that breaks a rule, with a collapsible explanation of how it changes this line of the pseudocode.
-fn switch(
+/// Draws the switch that breaks a rule, or replaces it with a safe variant.
+fn switch(setup: &Setup, dispatch: &Dispatch, rule: AnyMutation, label: &'static str) -> Html {
+    let (is_on, dispatch) = (setup.has_rule(rule), dispatch.clone());
+    let onchange = Callback::from(move |event: Event| {
+        // After a click, Space should play the run, and not switch the rule back.
+        if closest(&event, "input:focus-visible").is_none() {
+            focus_stage();
+        }
+        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)))
+    });
+    html! {
+        <label class={classes!(rule.is_variant().then_some("variant"))}>
+            <span>{ label }if rule.is_variant() { { " " }<small>{ t!("safe variant") }</small> }</span>
+            <input type="checkbox" class="toggle" aria-label={rule.label()} checked={is_on} {onchange} />
+        </label>
+    }
+}
+
+/// Draws a rule's switch, with a collapsible explanation of how it changes this line of the pseudocode.
+fn explained_switch(
     setup: &Setup,
     dispatch: &Dispatch,
     rule: AnyMutation,
     line: &'static str,
-    is_suggested: bool,
-    is_original: bool,
 ) -> Html {
-    let is = setup.has_rule(rule);
     let name = t!("Compare with and without it: {rule}", rule = rule.label());
     let action = Action::Compare(CompareAction::Rule(rule));
     let compare = button(
@@ -148,22 +232,9 @@ fn switch(
         t!("Compare").into(),
         Some(name.into()),
     );
-    let dispatch = dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        // After a click, Space should play the run, and not switch the rule back.
-        if closest(&event, "input:focus-visible").is_none() {
-            focus_stage();
-        }
-        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is)))
-    });
-    let id = html! { <span translate="no">{ rule.name() }</span> };
     html! {
-        <div class={classes!("switch", rule.is_variant().then_some("variant"), is_suggested.then_some("suggested"))} key={rule.name()} data-rule={rule.name()}>
-            <label class="check">
-                <input type="checkbox" checked={is} {onchange} />
-                <span>{ rule.label() }{ " " }<small>{ if rule.is_variant() { th!("{rule}, safe", rule = id) } else { id } }</small>
-                    if is_suggested && is_original { <small class="task" aria-hidden="true">{ t!("Switch this rule, then press Play.") }</small> }</span>
-            </label>
+        <div class="switch" key={rule.name()} data-rule={rule.name()}>
+            { switch(setup, dispatch, rule, rule.label()) }
             <details>
                 <summary aria-label={t!("Why: {rule}", rule = rule.label())}>{ t!("Why") }</summary>
                 if rule.is_variant() {
@@ -171,7 +242,7 @@ fn switch(
                 }
                 <p>{ rule.meaning() }</p>
                 <p class="source">{ with_space(&t!("Changes “{line}”.")) }<span lang="en">{ rule.source() }</span></p>
-                { compare }
+                <p class="actions">{ compare }<code translate="no">{ rule.name() }</code></p>
             </details>
         </div>
     }

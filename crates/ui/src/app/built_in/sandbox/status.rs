@@ -112,7 +112,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let violation = violated.next().map(|(invariant, _)| {
         let says = match invariant {
             Invariant::Agreement => t!("Two values are chosen"),
-            _ => t!("An invariant is violated"),
+            _ => t!("Invariant violated"),
         };
         html! { <p class="obstacle" title={invariant.violation()}>{ says }</p> }
     });
@@ -122,7 +122,13 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         _ if setup.protocol.has_log() && advice.why.is_empty() => {
             log_progress(page, run, &look, obstacle.is_some())
         }
-        Some(vote) => chosen_line(cluster, &look, vote, violation.is_some()),
+        // The caption has named the voters.
+        Some(vote) => {
+            let value = look.names.value(vote.value);
+            let chosen = html! { <strong>{ look.phrase(&tp!("{value} is chosen")) }</strong> };
+            let learners = who_has_learned(cluster, &look, vote.value);
+            chosen_sign(th!("{sentence}.", sentence = chosen), learners)
+        }
         None => {
             let why = html! { <span class="detail">{ look.prose(&advice.why) }</span> };
             html! { <p class="open">{ th!("Nothing is chosen yet. {why}") }</p> }
@@ -242,6 +248,10 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
         true => Html::default(),
         false => who_has_learned(cluster, look, vote.value),
     };
+    chosen_sign(text, next)
+}
+
+fn chosen_sign(text: Html, next: Html) -> Html {
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
