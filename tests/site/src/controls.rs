@@ -68,6 +68,18 @@ impl Page {
         self.click_button(name).await;
     }
 
+    /// Opens Share, and then the page with this title.
+    pub async fn share(&self, topic: &str) {
+        self.click_in_menu("More", "Share").await;
+        self.click_button(topic).await;
+    }
+
+    /// Opens the dialog with the snippet that embeds the live cluster.
+    pub async fn open_embed_dialog(&self) {
+        self.share("Put it in a post").await;
+        self.click_button("Embed in your page").await;
+    }
+
     /// Enters a value in a proposer's field and presses Enter.
     pub async fn propose(&self, proposer: &str, value: &str) {
         self.paste_into(&format!("Value for {proposer}"), value)

@@ -16,22 +16,11 @@ pub const CAPTURE_DOWNLOADS: &str = "window.saved = [];
 /// Intercepts downloads and opens the Share dialog at its video options.
 async fn open_video_export(page: &Page) {
     page.eval::<()>(CAPTURE_DOWNLOADS).await;
-    page.click_button("Share").await;
-    choose_destination(page, "platform").await;
+    page.share("Save a picture").await;
+    page.button("Save as GIF").await;
     // Export only up to the current time, to keep the video short.
     page.eval::<()>("const part = document.querySelector(`[aria-label='Part of the run']`); if (part) part.selectedIndex = 1; return null")
             .await;
-}
-
-/// Selects an export destination in the Share dialog.
-pub async fn choose_destination(page: &Page, destination: &str) {
-    let choose = format!(
-        "const choice = document.querySelector('[name=destination][value={destination}]'); choice?.click(); return !!choice"
-    );
-    page.wait_until("the destinations are listed", async |page| {
-        page.eval(&choose).await
-    })
-    .await;
 }
 
 pub async fn wait_for_notice(page: &Page, what: &str) {
@@ -53,7 +42,6 @@ fn a_run_is_saved_as_an_animated_svg() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         open_video_export(&page).await;
-        choose_destination(&page, "readme").await;
         page.click_button("Download animated SVG").await;
         wait_for_notice(&page, "Saved hello-animated.svg: ").await;
         page.wait_until("the file is downloaded", async |page| {

@@ -359,8 +359,7 @@ fn lesson_narrates_a_user_crash_and_share_offers_embedding() {
         page.click_button("Play").await;
         let narrates_crash = "/You crashed A.*is lost.*is chosen: B and C/.test(document.querySelector('.telling .note')?.textContent)";
         wait_for_js(&page, "the note describes the crash", narrates_crash).await;
-        page.click_button("Share").await;
-        page.click_button("Embed in your page").await;
+        page.open_embed_dialog().await;
         page.button("Close embed").await;
     });
 }

@@ -181,7 +181,7 @@ fn share_reports_a_failed_export_only_after_the_user_asks_for_one() {
         let page = open(page, "figure-8").await;
         wait_for_text(&page, ".telling .now", "Two different values").await;
         edit(&page, Some("log: disk.log"), "log: (").await;
-        page.click_button("Share").await;
+        page.share("Put it in a post").await;
         page.button("Download figure").await;
         let status = "paxos-destinations > [role=status]";
         assert_eq!(text(&page, status).await, "");

@@ -20,7 +20,7 @@ async fn snippet(page: &Page) -> String {
 fn dialog_shows_the_snippet_and_a_preview() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         let plain = snippet(&page).await;
         let expected = format!(
             "<script async=\"\" src=\"{0}embed.js\"></script>\n<paxos-playground scenario=\"duel\">\n\
@@ -51,7 +51,7 @@ fn dialog_shows_the_snippet_and_a_preview() {
 fn snippet_falls_back_to_an_image_and_a_link() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         let text = snippet(&page).await;
         let html = format!(
             "<!doctype html><title>Without</title>{}",
@@ -82,7 +82,7 @@ fn snippet_carries_a_custom_cluster_and_its_value() {
         page.open("?speed=50").await;
         page.click_button("Add acceptor").await;
         page.propose("P", "</script><b>&").await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         let text = snippet(&page).await;
         assert!(text.contains("<paxos-playground link=\"1"), "{text}");
         let blog = Blog::serve(
@@ -115,7 +115,7 @@ fn iframe_snippet_works_without_scripts() {
     browser_test(async |page| {
         page.open("?speed=50").await;
         page.click_button("Add acceptor").await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         snippet(&page).await;
         page.select_option("Format", 1).await;
         page.select_option("Theme", 2).await;
@@ -143,7 +143,7 @@ fn scenario_too_large_for_a_link_is_inlined() {
     browser_test(async |page| {
         page.open("?speed=50").await;
         page.propose("P", &"</script>".repeat(1_200)).await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         let text = snippet(&page).await;
         assert_eq!(text.matches("</script>").count(), 2, "{text}");
         assert!(

@@ -237,7 +237,7 @@ fn missing_scripts_and_failed_downloads_are_reported() {
         })
         .await;
         page.click_button("Close scenarios").await;
-        page.click_button("Embed").await;
+        page.open_embed_dialog().await;
         page.wait_until("the Embed dialog shows its fallback text", shows_fallback)
             .await;
     });
@@ -270,16 +270,21 @@ fn run_is_exported_in_every_format() {
             given, 1,
             "the blob URL stays valid for browsers that read it later"
         );
-        page.click_button("Export this run").await;
+        page.press_key(key::ESCAPE).await;
+        page.share("Save a picture").await;
         for label in [
-            "Timed diagram, SVG",
-            "Timed diagram, PNG",
-            "Mermaid",
-            "ShiViz log",
-            "ITF trace",
-            "TLA+ model",
-            "Scenario",
+            "Download SVG",
+            "Download PNG",
+            "Download Mermaid",
+            "Download ShiViz log",
+            "Download ITF trace",
+            "Download TLA+ model",
+            "Download Scenario",
         ] {
+            if label == "Download Mermaid" {
+                page.click_button("Back").await;
+                page.click_button("Export data").await;
+            }
             page.click_button(label).await;
             page.wait_until(&format!("{label} is saved"), async |page| {
                 let shown_text = page.notices().await.join(" ");
@@ -321,11 +326,13 @@ fn run_is_exported_from_the_share_dialog_by_keyboard_on_a_phone() {
         page.press_key(key::ENTER).await;
         page.tab_to("Share").await;
         page.press_key(key::ENTER).await;
+        page.tab_to("Save a picture").await;
+        page.press_key(key::ENTER).await;
         page.wait_until("the formats are listed", async |page| {
-            page.has_button("Timed diagram, SVG").await
+            page.has_button("Download SVG").await
         })
         .await;
-        page.tab_to("Timed diagram, SVG").await;
+        page.tab_to("Download SVG").await;
         page.press_key(key::ENTER).await;
         let saved = "return saved[0]?.text?.slice(0, 4) ?? null";
         let text = page
@@ -361,8 +368,8 @@ fn exported_png_has_the_theme_that_its_author_sees() {
         page.emulate_media("prefers-color-scheme", "dark").await;
         page.open("?scenario=duel").await;
         page.eval::<()>(CAPTURE_PNG).await;
-        page.click_button("Share").await;
-        page.click_button("Timed diagram, PNG").await;
+        page.share("Save a picture").await;
+        page.click_button("Download PNG").await;
         let corner = page
             .wait_for("the image is downloaded", async |page| {
                 Ok(page.eval::<Option<u8>>("return window.corner").await)
@@ -393,8 +400,8 @@ fn diagram_too_large_for_mermaid_is_saved_with_a_warning() {
         })
         .await;
         page.eval::<()>(CAPTURE_DOWNLOADS).await;
-        page.click_button("Share").await;
-        page.click_button("Mermaid").await;
+        page.share("Export data").await;
+        page.click_button("Download Mermaid").await;
         page.wait_until("the warning is shown", async |page| {
             let shown_text = page.notices().await.join(" ");
             shown_text.contains(" Note: this diagram has")
@@ -440,7 +447,7 @@ fn cluster_without_acceptors_is_saved_as_a_session_and_reopens() {
 fn the_top_of_share_stays_in_place_when_its_height_changes() {
     browser_test(async |page| {
         page.open("").await;
-        page.click_button("Share").await;
+        page.share("Put it in a post").await;
         page.button("Download figure").await;
         let close = page.center_of("dialog.share header button").await;
         // Return the dialog to its size before the destinations have loaded.
@@ -463,8 +470,12 @@ fn a_reopened_dialog_does_not_say_that_it_is_still_loading() {
             assert!(!text.contains("Loading"), "{text}");
         };
         for _ in 0..2 {
-            page.click_button("Share").await;
-            page.button("Mermaid").await;
+            page.share("Export data").await;
+            page.button("Download Mermaid").await;
+            assert_loaded().await;
+            page.click_button("Back").await;
+            page.click_button("Put it in a post").await;
+            page.button("Download figure").await;
             assert_loaded().await;
             page.click_button("Embed in your page").await;
             page.wait_until("the Embed dialog has its fields", async |page| {

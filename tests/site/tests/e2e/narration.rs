@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use site_tests::{Blog, Page, browser_test, key};
 
-use crate::animation_export::{CAPTURE_DOWNLOADS, choose_destination, wait_for_notice};
+use crate::animation_export::{CAPTURE_DOWNLOADS, wait_for_notice};
 use crate::saved_sessions::wait_until_saved;
 
 /// The start of a script, which binds `root` to the exported figure's shadow root.
@@ -141,7 +141,8 @@ fn a_run_is_saved_as_a_gif() {
         page.click_button("End here").await;
         page.eval::<()>(CAPTURE_DOWNLOADS).await;
         page.click_button("Preview and share").await;
-        choose_destination(&page, "platform").await;
+        page.click_button("Back").await;
+        page.click_button("Save a picture").await;
         page.click_button("Save as GIF").await;
         let page = page.with_timeout(Duration::from_secs(60));
         page.wait_until("the file is downloaded", async |page| {

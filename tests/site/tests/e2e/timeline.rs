@@ -104,7 +104,7 @@ fn a_broken_rule_breaks_agreement_and_the_page_says_so() {
         })
         .await;
         let shown_text = page.notices().await.join(" ");
-        assert!(shown_text.contains("is chosen too: "), "{shown_text}");
+        assert!(shown_text.contains("Two values are chosen"), "{shown_text}");
     });
 }
 

@@ -114,7 +114,8 @@ pub fn Share(props: &ShareProps) -> Html {
     // Capture the moment at which the dialog opened.
     let shared = use_memo((), |()| Shared::of(&props.page));
     let copied = use_state_eq(|| None);
-    let topic = use_state_eq(|| None);
+    // An author who is writing notes has asked for the figure's preview.
+    let topic = use_state_eq(|| props.page.notes.is_editing.then_some(Topic::Post));
     let field = use_node_ref();
     let again = {
         let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
