@@ -221,7 +221,7 @@ fn missing_scripts_and_failed_downloads_are_reported() {
         let shows_fallback = async |page: &Page| {
             page.eval::<bool>("return document.querySelector('dialog[open]')?.innerText.includes('If nothing appears') ?? false").await
         };
-        page.click_button("Share").await;
+        page.share("Export data").await;
         page.wait_until("the Share dialog shows its fallback text", shows_fallback)
             .await;
         page.click_button("Close share").await;

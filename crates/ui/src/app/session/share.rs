@@ -201,16 +201,21 @@ impl Topic {
     }
 }
 
-/// Draws a row that leads to another page. Its explanation is its accessible description.
+/// Draws a row that leads to another page. The style sheet stretches its button over the whole row.
 fn row(
     (id, symbol, title, explanation): (&'static str, Icon, &'static str, &'static str),
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let about = format!("about-{id}");
     html! {
-        <button type="button" class="row" data-topic={id} aria-label={title} aria-describedby={about.clone()} {onclick}>
-            { icon(symbol) }<span><b>{ title }</b><small id={about}>{ explanation }</small></span>{ icon(lu::LuChevronRight) }
-        </button>
+        <div class="row">
+            { icon(symbol) }
+            <span>
+                <button type="button" data-topic={id} aria-describedby={about.clone()} {onclick}>{ title }</button>
+                <small id={about}>{ explanation }</small>
+            </span>
+            { icon(lu::LuChevronRight) }
+        </div>
     }
 }
 

@@ -8,6 +8,9 @@ use crate::simulation::{Millis, Names, Phrase};
 use crate::state::{Lessons, Page, ReadingPause};
 use crate::view::turning_points::TurningPoint;
 
+/// Above this playback speed, the user wants to get ahead rather than to read.
+const MAX_READING_SPEED: f64 = 2.0;
+
 /// The time of the turning point that follows the shown one, which is simulated only once. Its key is the branch, the
 /// number of commands and the shown turning point.
 #[derive(Default)]
@@ -66,6 +69,9 @@ impl Page {
     /// Returns how long the caption needs, and when the next turning point replaces it.
     pub(super) fn pause_for_caption(&self, run: &Run) -> Option<ReadingPause> {
         if !self.explains_play() || self.plays_with_notes() || self.experiment_caption().is_some() {
+            return None;
+        }
+        if self.time.speed > MAX_READING_SPEED {
             return None;
         }
         let point = TurningPoint::latest(run)?;
