@@ -19,15 +19,12 @@ use paxos_view::view::cards::ExtraRows;
 use paxos_view::view::description::{Described, Moment, Placement, Tabulator, power_switch};
 use paxos_view::view::face::Tint;
 use paxos_view::view::face::label_width;
-use paxos_view::view::floor::Floor;
 use paxos_view::view::gist::{Arrow, Gist};
 use paxos_view::view::hues::Hues;
 use paxos_view::view::node::{Badge, Countdown, Field, Node};
-use paxos_view::view::outlines::OutlineKind;
 use paxos_view::view::partial_quorums::{PartialQuorum, QuorumKind};
 use paxos_view::view::profile::Arrangement;
 use paxos_view::view::registry::profile;
-use paxos_view::view::server::crown_area;
 use paxos_view::view::style::{Style, Weight};
 use paxos_view::view::table::Tone;
 
@@ -448,34 +445,15 @@ impl Described for Programmed {
         cluster.config().program.traits.uses_commit || cluster.processes().any(|it| has_log(it.1))
     }
 
-    /// Returns what is drawn behind the processes: an outline around the quorum behind each learned value, except in a
-    /// ring.
-    fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
-        let mut floor = Floor::without_quorums(moment.cluster, placement.frame, placement.figures);
-        // Labels and messages avoid the areas in `written`, so add the area of each leader's crown.
-        let leaders = moment
-            .cluster
-            .processes()
-            .filter(|it| it.1.up && it.1.node.is_leader());
-        floor
-            .written
-            .extend(leaders.map(|it| crown_area(&placement.figures[usize::from(it.0.0)])));
+    /// Returns the quorum behind each learned value, except in a ring.
+    fn marked_quorums(moment: &Moment<Self>, placement: Placement) -> Vec<(PartialQuorum, String)> {
         let Monitor {
             support, values, ..
         } = moment.cluster.observer();
-        let ids = moment.cluster.processes().map(|(id, _)| id);
-        // The processes that are in every quorum. A quorum's label goes beside another member, if there is one.
-        let shared = Vec::from_iter(ids.filter(|id| {
-            support
-                .decisions
-                .iter()
-                .all(|it| it.supporters.contains(id))
-        }));
-        for decision in support
-            .decisions
-            .iter()
-            .filter(|_| !placement.frame.has_ring())
-        {
+        if placement.frame.has_ring() {
+            return Vec::new();
+        }
+        let labeled = support.decisions.iter().map(|decision| {
             let count = decision.supporters.len() as u16;
             let quorum = PartialQuorum {
                 ballot: Ballot::NONE,
@@ -486,21 +464,10 @@ impl Described for Programmed {
                 need: count,
                 chosen: true,
             };
-            // If two different values are learned, neither outline gets the style of a chosen value.
-            let kind = if support.decisions.len() > 1 {
-                OutlineKind::Forming
-            } else {
-                OutlineKind::Chosen
-            };
-            floor.mark(
-                placement.frame,
-                quorum,
-                kind,
-                format!("decide {}", shorten(&decision.value.text, BRIEF)),
-                &shared,
-            );
-        }
-        floor
+            let label = format!("decide {}", shorten(&decision.value.text, BRIEF));
+            (quorum, label)
+        });
+        labeled.collect()
     }
 
     fn status(moment: &Moment<Self>) -> Option<(String, Tone)> {

@@ -2,7 +2,7 @@
 //!
 //! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
-use crate::base::Quorums;
+use crate::base::{ProcessId, Quorums, hundredths};
 use crate::export::lamport::State;
 use crate::protocol::{Any, AnyMessage, Mutations};
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
@@ -17,7 +17,7 @@ use crate::view::face::parts::Face;
 use crate::view::face::round::server_or_client;
 use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::frame::{Frame, LEAST_AREA, PLANE};
-use crate::view::geometry::{Point, Shape};
+use crate::view::geometry::{Point, Shape, length};
 use crate::view::protocols::{multi, single};
 use crate::view::server::Status;
 use crate::view::time_scale::TimeScale;
@@ -196,5 +196,126 @@ impl Frame {
     #[deprecated(note = "use `area`")]
     pub fn is_fitted(&self) -> bool {
         self.area != PLANE
+    }
+}
+
+/// Splits a quorum into groups that can each be outlined without enclosing another process: one for each member.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Point, Shape)>> {
+    let alone = |id: &ProcessId| vec![figures[usize::from(id.0)]];
+    members.iter().map(alone).collect()
+}
+
+/// Returns the SVG path data of the points' convex hull, expanded by `room` pixels and with round corners.
+#[deprecated(note = "`export::Film` draws the whole stage")]
+pub fn hull_path(points: &[Point], room: f64) -> String {
+    let hull = convex_hull(points);
+    let (Some(&first), true) = (hull.first(), room > 0.0) else {
+        return String::new();
+    };
+    let radius = hundredths(room);
+    // A single point becomes a circle. That takes two arcs, because SVG does not draw an arc that ends where it begins.
+    if hull.len() == 1 {
+        let (x, y) = (first.x, first.y);
+        return format!(
+            "M{} {}a{radius} {radius} 0 1 1 {} 0a{radius} {radius} 0 1 1 {} 0Z",
+            hundredths(x - room),
+            hundredths(y),
+            hundredths(2.0 * room),
+            hundredths(-2.0 * room)
+        );
+    }
+    let mut path = String::new();
+    for (index, &from) in hull.iter().enumerate() {
+        let to = hull[(index + 1) % hull.len()];
+        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let long = length(dx, dy).max(1e-9);
+        // The hull runs clockwise on the screen, so this normal points outward.
+        let (nx, ny) = (dy / long * room, -dx / long * room);
+        let command = if index == 0 {
+            "M".to_string()
+        } else {
+            format!("A{radius} {radius} 0 0 1 ")
+        };
+        path += &format!(
+            "{command}{} {}L{} {}",
+            hundredths(from.x + nx),
+            hundredths(from.y + ny),
+            hundredths(to.x + nx),
+            hundredths(to.y + ny)
+        );
+        // The path began just after the first corner, so the arc around that corner closes it.
+        if index + 1 == hull.len() {
+            let next = hull[1 % hull.len()];
+            let (dx, dy) = (next.x - first.x, next.y - first.y);
+            let long = length(dx, dy).max(1e-9);
+            path += &format!(
+                "A{radius} {radius} 0 0 1 {} {}Z",
+                hundredths(first.x + dy / long * room),
+                hundredths(first.y - dx / long * room)
+            );
+        }
+    }
+    path
+}
+
+/// Returns the convex hull, clockwise on a screen whose y grows downward (Andrew's monotone chain).
+fn convex_hull(points: &[Point]) -> Vec<Point> {
+    let mut sorted = points.to_vec();
+    // Adding 0 turns -0 into 0, which `total_cmp` would tell apart.
+    sorted.sort_unstable_by(|a, b| {
+        (a.x + 0.0)
+            .total_cmp(&(b.x + 0.0))
+            .then(a.y.total_cmp(&b.y))
+    });
+    sorted.dedup();
+    if sorted.len() < 3 {
+        return sorted;
+    }
+    let cross =
+        |o: Point, a: Point, b: Point| (a.x - o.x) * (b.y - o.y) - (a.y - o.y) * (b.x - o.x);
+    let mut hull: Vec<Point> = Vec::new();
+    let mut chain = |points: &mut dyn Iterator<Item = Point>| {
+        let base = hull.len();
+        for point in points {
+            // Collinear points are removed too.
+            while hull.len() >= base + 2
+                && cross(hull[hull.len() - 2], hull[hull.len() - 1], point) <= 0.0
+            {
+                hull.pop();
+            }
+            hull.push(point);
+        }
+        // The last point of each chain is the first point of the other.
+        hull.pop();
+    };
+    chain(&mut sorted.iter().copied());
+    chain(&mut sorted.iter().rev().copied());
+    hull
+}
+
+#[cfg(test)]
+#[allow(deprecated)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hull_excludes_interior_points() {
+        let at = |x, y| Point { x, y };
+        let hull = convex_hull(&[
+            at(0.0, 0.0),
+            at(10.0, 0.0),
+            at(10.0, 10.0),
+            at(0.0, 10.0),
+            at(5.0, 5.0),
+        ]);
+        assert_eq!(hull.len(), 4);
+        assert!(!hull.contains(&at(5.0, 5.0)));
+        for count in 0..4 {
+            let points: Vec<Point> = (0..count).map(|n| at(f64::from(n) * 9.0, 0.0)).collect();
+            let path = hull_path(&points, 8.0);
+            assert_eq!(path.is_empty(), count == 0);
+            assert!(!path.contains("NaN"), "{path}");
+        }
     }
 }

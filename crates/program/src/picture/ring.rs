@@ -67,7 +67,7 @@ fn variables(cluster: &Cluster<Programmed>, id: ProcessId) -> impl Iterator<Item
     })
 }
 
-/// Describes a server by its role and term. A leader gets a crown, and a warning if it cannot reach a majority.
+/// Describes a server by its role and term. A leader gets a warning if it cannot reach a majority.
 fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) -> Node {
     let (leads, hue) = (status.is_leader(), hue_of(&status.term));
     let is_stale = leads && !reaches_majority(cluster, id);
@@ -79,7 +79,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
     ];
     let fault = is_stale.then(|| vec![phrase!["no\u{a0}quorum"]]);
     let badges = [
-        leads.then_some(Badge::Crown),
+        leads.then_some(Badge::Leader),
         is_stale.then_some(Badge::Stale),
     ];
     Node {

@@ -1,11 +1,10 @@
 //! The font and the colors that all exported pictures share. These style sheets avoid CSS variables, which drawing
 //! programs do not support.
 
-/// The light theme, with a color and a dash pattern for each proposer.
+/// The light theme, with a color for each proposer.
 pub const BASE: &str = "\
 svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif;text-anchor:middle}text{fill:#1d2330}.paper{fill:#fbfaf7}
-.hue-0{color:#0b62a8}.hue-1{color:#b0430a;stroke-dasharray:8 4}.hue-2{color:#6f3aa5;stroke-dasharray:2 4}
-.hue-3{color:#086a5d;stroke-dasharray:10 3 2 3}.hue-4{color:#9c2260;stroke-dasharray:14 5}.hue-5{color:#5c5a00;stroke-dasharray:5 3}
+.hue-0{color:#0b62a8}.hue-1{color:#b0430a}.hue-2{color:#6f3aa5}.hue-3{color:#086a5d}.hue-4{color:#9c2260}.hue-5{color:#5c5a00}
 ";
 
 /// The rules that the dark theme overrides.

@@ -76,7 +76,7 @@ pub fn use_layers(
     let (gestures, point) = (listeners.processes, |on| flights::point(painter, on));
     let layers = html! {
         <>
-            { for [Layer::Quorums, Layer::Boundary, Layer::Links, Layer::Threads].map(group) }
+            { for [Layer::Boundary, Layer::Links, Layer::Quorums, Layer::Threads].map(group) }
             <g class={Layer::Processes.class()}
                 onpointerdown={gestures.down} onpointermove={gestures.pointer_move}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}

@@ -264,13 +264,6 @@ impl<'a, P: Described> Stage<'a, P> {
                     markup(&item.drawing)
                 }
                 (None, Layer::Processes | Layer::Words) => grouped("small"),
-                // Wrap the wall that marks a partition in a nested `svg`, which clips it to the stage.
-                (None, Layer::Boundary) if !item.drawing.children.is_empty() => {
-                    let clip = Element::new("svg", &[])
-                        .length("width", frame.width)
-                        .length("height", frame.height);
-                    markup(&clip.with((*item.drawing).clone()))
-                }
                 (None, layer) => grouped(layer.class()),
             };
             // `is_split` means that two different values are chosen, which the style sheet shows in red.

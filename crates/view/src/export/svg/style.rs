@@ -2,6 +2,7 @@
 //! page.
 
 pub const STYLE: &str = "\
+.hue-1{stroke-dasharray:8 4}.hue-2{stroke-dasharray:2 4}.hue-3{stroke-dasharray:10 3 2 3}.hue-4{stroke-dasharray:14 5}.hue-5{stroke-dasharray:5 3}
 text{font-size:12px}.lane{font-size:13px;text-anchor:end}.soft{fill:#565e6d}.roles{text-anchor:end;fill:#565e6d}
 .legend text,.phase text,.title{text-anchor:start}.title{font-size:16px;font-weight:600}
 path{fill:none}.lanes{stroke:#d5d1c6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.04}

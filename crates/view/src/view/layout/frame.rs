@@ -12,6 +12,7 @@ use crate::view::cards::{
     Cards, Edge, ExtraRows, Form, MOST, NARROW, are_servers, cards_with, inside, is_upright,
     on_canvas, parts,
 };
+use crate::view::face::round::caption_area;
 use crate::view::geometry::{Point, Shape, within};
 use crate::view::ring::{self, Ring, in_ring};
 
@@ -378,6 +379,15 @@ impl Frame {
     /// Returns the area of the caption below a card, if it has one.
     pub fn caption(&self, figure: (Point, Shape)) -> Option<Area> {
         self.cards()?.caption(figure)
+    }
+
+    /// Returns the area of the caption below a learner's diamond, or below a process in a ring.
+    #[doc(hidden)]
+    pub fn text_below(&self, figure: (Point, Shape)) -> Option<Area> {
+        if self.has_ring() {
+            return Some(caption_area(&figure));
+        }
+        self.caption(figure)
     }
 
     /// Returns whether there is room for captions below the shapes.

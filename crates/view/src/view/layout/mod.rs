@@ -3,7 +3,7 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `geometry` | points, the outlines of processes, the straight paths of messages, and convex hulls |
+//! | `geometry` | points, the outlines of processes, and the straight paths of messages |
 //! | `area` | axis-aligned rectangles, and how much they overlap |
 //! | `letters` | estimates of the width of text, without a browser to measure it |
 //! | `frame` | the mapping from a scenario's coordinates to the stage, with zoom and the size of processes |

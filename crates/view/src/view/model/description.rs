@@ -11,11 +11,11 @@ use crate::simulation::MessageId;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
 use crate::view::area::Area;
 use crate::view::cards::ExtraRows;
-use crate::view::floor::Floor;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::gist::{Arrow, Background, Gist};
 use crate::view::node::{Countdown, Node};
+use crate::view::partial_quorums::PartialQuorum;
 use crate::view::profile::Symbol;
 use crate::view::style::{Style, Weight};
 use crate::view::table::{Table, Tone};
@@ -259,10 +259,9 @@ pub trait Described: Protocol {
         None
     }
 
-    /// Returns what is drawn beneath the processes: the outlines around quorums. The result also lists the areas that
-    /// hold text, which message labels must avoid.
-    fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
-        Floor::without_quorums(moment.cluster, placement.frame, placement.figures)
+    /// Returns the quorums to mark, each with its label.
+    fn marked_quorums(_: &Moment<Self>, _: Placement) -> Vec<(PartialQuorum, String)> {
+        Vec::new()
     }
 
     /// Returns labeled lines between processes, such as from a vote to the proposer that adopts it. Their labels avoid

@@ -6,7 +6,7 @@ use crate::simulation::Setup;
 
 use crate::view::partial_quorums::PartialQuorum;
 
-/// The number of colors. Each also has its own dash pattern.
+/// The number of colors. In the space-time diagram, each also has its own dash pattern.
 pub const HUES: usize = 6;
 
 /// The CSS class of each color.

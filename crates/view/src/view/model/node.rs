@@ -80,8 +80,8 @@ impl Field {
 pub enum Badge {
     /// It has learned the chosen value.
     Learned,
-    /// It is the leader, and is drawn with a crown.
-    Crown,
+    /// It is the leader.
+    Leader,
     /// It still believes that it has its role, but cannot fulfill it, like a leader that cannot reach a quorum.
     Stale,
     /// Its first field names a fault, which matters more than its activity.

@@ -1,27 +1,22 @@
-//! Finds the sides of a network partition, and draws the wall between them.
+//! Finds the sides of a network partition, and the *wall* between them: a straight strip that is free of processes.
 //!
-//! The *stage* is the picture of the cluster, and a process's *figure* is its center and outline. Multi-Paxos servers
-//! stand in a *ring*. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
+//! The *stage* is the picture of the cluster, and a process's *figure* is its center and outline.
+//! Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
 use crate::scenario::sine;
-use crate::simulation::{Cluster, Roles};
+use crate::simulation::Cluster;
 
-use super::enclosure::enclosure;
 use crate::view::area::Area;
-use crate::view::face::round::caption_area;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, Way, length};
+use crate::view::geometry::{Point, Shape, Way};
+use crate::view::outlines::ring;
 
 /// The minimum thickness of a straight wall.
 const MIN_THICKNESS: f64 = 4.0;
 /// The maximum thickness of a straight wall.
 const MAX_THICKNESS: f64 = 20.0;
-/// The thickness of a wall that winds halfway between the processes, along the edges of their Voronoi diagram.
-const WINDING_THICKNESS: f64 = 10.0;
-/// The thickness of a wall around one side.
-const ENCLOSURE_THICKNESS: f64 = 7.0;
 /// The gap between a straight wall and the processes.
 const GAP: f64 = 1.5;
 /// The number of directions that are tried for a straight wall, including horizontal and vertical.
@@ -76,47 +71,19 @@ impl Split {
         side.is_some_and(|side| !side.contains(&other))
     }
 
-    /// Returns the SVG path and thickness of the wall, if the network is split. If no straight wall fits and the
-    /// servers form a ring, the wall encloses one side. Failing that, it winds halfway between the nearest processes of
-    /// different sides.
+    /// Returns the SVG path and thickness of a boundary between the sides, if the network is split: the straight wall,
+    /// or else a line around each process that is not on the first side.
     pub fn path(
         &self,
         figure: &dyn Fn(ProcessId) -> (Point, Shape),
-        frame: Frame,
+        _frame: Frame,
     ) -> Option<(String, f64)> {
         if let Some(Wall { start, end, thick }) = self.wall {
             return Some((format!("M{start}L{end}"), thick));
         }
-        if let [one, other] = &self.sides[..]
-            && frame.has_ring()
-        {
-            let [one, other] =
-                [one, other].map(|side| side.iter().map(|&id| figure(id)).collect::<Vec<_>>());
-            if let Some(path) = enclosure(&one, &other, frame) {
-                return Some((path, ENCLOSURE_THICKNESS));
-            }
-        }
-        let mut sites = Vec::new();
-        for (side, members) in self.sides.iter().enumerate() {
-            sites.extend(members.iter().map(|&id| (side, figure(id).0)));
-        }
-        // A wide process needs more room beside it than above it, so compute the wall with the x axis squeezed.
-        let acceptor = frame.shape(Roles::ACCEPTOR);
-        let stretch = acceptor.half_width() / acceptor.half_height();
-        sites.iter_mut().for_each(|(_, at)| at.x /= stretch);
-        let mut path = String::new();
-        for (index, &(side, one)) in sites.iter().enumerate() {
-            for &(_, other) in sites[..index].iter().filter(|(its, _)| *its != side) {
-                if let Some(ends) = border(one, other, &sites, frame.width + frame.height) {
-                    let [start, end] = ends.map(|at| Point {
-                        x: at.x * stretch,
-                        ..at
-                    });
-                    path += &format!("M{start}L{end}");
-                }
-            }
-        }
-        (self.sides.len() > 1).then_some((path, WINDING_THICKNESS))
+        let others = self.sides.iter().skip(1).flatten();
+        let path = others.map(|&id| ring(figure(id), MIN_THICKNESS)).collect();
+        (self.sides.len() > 1).then_some((path, MIN_THICKNESS))
     }
 
     /// Returns the fraction of a segment at which it crosses the straight wall, if it does.
@@ -166,55 +133,15 @@ impl Wall {
     }
 }
 
-/// Returns a straight wall that avoids all captions. If there is no such wall, and no closed wall around one side fits
-/// either, returns a straight wall that crosses captions.
+/// Returns a straight wall that avoids all processes and their captions, if there is one.
 fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame) -> Option<Wall> {
-    let size = (frame.width, frame.height);
     let with_captions = |side: &[(Point, Shape)]| {
-        let caption = |figure: &(Point, Shape)| match frame.cards() {
-            Some(cards) => cards.caption(*figure),
-            None => frame.has_ring().then(|| caption_area(figure)),
-        };
-        let captions = side.iter().filter_map(caption);
+        let captions = side.iter().filter_map(|&figure| frame.text_below(figure));
         let captions = captions.map(|area| (area.at, Shape::Box(area.w, area.h)));
         Vec::from_iter(side.iter().copied().chain(captions))
     };
-    wall(&with_captions(one), &with_captions(other), size).or_else(|| {
-        let is_enclosed = frame.has_ring() && enclosure(one, other, frame).is_some();
-        wall(one, other, size).filter(|_| !is_enclosed)
-    })
-}
-
-/// Returns the edge between the cells of `one` and `other` in the Voronoi diagram of `sites`, if those cells are
-/// neighbors. The edge extends at most `far` in each direction.
-fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Option<[Point; 2]> {
-    let middle = Way {
-        start: one,
-        end: other,
-    }
-    .at(0.5);
-    let apart = length(other.x - one.x, other.y - one.y).max(1e-9);
-    let (dx, dy) = ((one.y - other.y) / apart, (other.x - one.x) / apart);
-    let squared = |at: Point| (at.x - middle.x).powi(2) + (at.y - middle.y).powi(2);
-    let (mut from, mut to) = (-far, far);
-    for &(_, third) in sites.iter().filter(|(_, at)| *at != one && *at != other) {
-        // The point at `t` along the bisector is nearer to `one` than to `third` while `slope * t <= limit`.
-        let slope = 2.0 * (dx * (third.x - middle.x) + dy * (third.y - middle.y));
-        let limit = squared(third) - squared(one);
-        match slope {
-            _ if slope.abs() < 1e-9 && limit < 0.0 => return None,
-            _ if slope.abs() < 1e-9 => {}
-            _ if slope > 0.0 => to = to.min(limit / slope),
-            _ => from = from.max(limit / slope),
-        }
-        if from >= to {
-            return None;
-        }
-    }
-    Some([from, to].map(|t| Point {
-        x: middle.x + dx * t,
-        y: middle.y + dy * t,
-    }))
+    let size = (frame.width, frame.height);
+    wall(&with_captions(one), &with_captions(other), size)
 }
 
 /// Groups these processes into the connected components of the network.

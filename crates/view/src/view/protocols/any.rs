@@ -14,13 +14,13 @@ use crate::simulation::{Cluster, Command, Envelope, Fact, Names, Process, Setup}
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement, Tabulator, power_switch};
 use crate::view::diagram::class;
-use crate::view::floor::Floor;
 use crate::view::gist::{Arrow, Background, Gist};
 use crate::view::hues::Hues;
 use crate::view::letters::columns;
 use crate::view::log_status::chosen_slots;
 use crate::view::node::{Countdown, Node};
-use crate::view::partial_quorums::partial_quorums;
+use crate::view::outlines;
+use crate::view::partial_quorums::{PartialQuorum, partial_quorums};
 use crate::view::profile::Symbol;
 use crate::view::style::{Outline, Style, Weight};
 use crate::view::table::Tone;
@@ -220,7 +220,7 @@ impl Described for Any {
         multi::countdown(moment.cluster, id).filter(|_| !moment.is_remote(id))
     }
 
-    fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
+    fn marked_quorums(moment: &Moment<Self>, it: Placement) -> Vec<(PartialQuorum, String)> {
         let Moment { cluster, names, .. } = moment;
         // No quorum is outlined for a replicated log (drawn as a ring), because it has a quorum in every slot and its
         // table shows them. Nor is one outlined while a thread is drawn.
@@ -242,12 +242,12 @@ impl Described for Any {
         // Two chosen values are one fact, so both of their quorums are outlined.
         let rival = all.iter().skip(1).rfind(|quorum| quorum.chosen);
         let rival = rival.filter(|_| marked.is_some_and(|quorum| quorum.chosen));
-        let alone = marked.filter(|_| rival.is_none()).cloned();
-        let mut floor = Floor::with_quorum(cluster, names, it.frame, it.figures, alone);
-        if let Some(rival) = rival {
-            floor.mark_conflict(names, it.frame, &all[0], rival);
-        }
-        floor
+        let quorums = match rival {
+            Some(rival) => vec![&all[0], rival],
+            None => Vec::from_iter(marked),
+        };
+        let labeled = |quorum: &PartialQuorum| (quorum.clone(), outlines::label(names, quorum));
+        quorums.into_iter().map(labeled).collect()
     }
 
     fn threads(moment: &Moment<Self>, it: Placement, taken: &[Area]) -> Vec<Thread> {

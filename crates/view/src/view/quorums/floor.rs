@@ -4,17 +4,16 @@
 //! A *card* is a box that lists a process's state, and Multi-Paxos servers stand in a *ring*. The `w` and `h` of an
 //! [`Area`] are half sizes.
 
-use crate::base::{ProcessId, t};
+use crate::base::ProcessId;
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Names};
 use crate::view::area::Area;
 use crate::view::captions;
-use crate::view::face::round::caption_area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
 use crate::view::partial_quorums::{PartialQuorum, in_both, partial_quorums};
-use crate::view::protocols::multi::crowns;
+use crate::view::thread::nearest_free;
 
 /// The quorum outlines of a stage, their labels, and the areas that have text.
 pub struct Floor<'a> {
@@ -36,15 +35,14 @@ pub struct Floor<'a> {
 
 impl<'a> Floor<'a> {
     /// Outlines all quorums, unless the processes stand in a ring, as Multi-Paxos servers do. Only the public API
-    /// offers this: the project's own pictures of the built-in protocols use `with_quorum`, which outlines at most one,
-    /// and `mark_conflict`.
+    /// offers this: the project's own pictures `mark` only the quorums that matter at the moment.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
         frame: Frame,
         figures: &'a [(Point, Shape)],
     ) -> Self {
-        let mut floor = Self::with_quorum(cluster, names, frame, figures, None);
+        let mut floor = Self::without_quorums(cluster, frame, figures);
         if !frame.has_ring() {
             let all = partial_quorums(cluster);
             (floor.outlines, floor.tags) =
@@ -57,17 +55,19 @@ impl<'a> Floor<'a> {
         floor
     }
 
-    /// Collects only the areas with text, for a protocol that has no quorums to show.
+    /// Collects only the areas with text.
     #[doc(hidden)]
     pub fn without_quorums<P: Protocol>(
         cluster: &Cluster<P>,
         frame: Frame,
         figures: &'a [(Point, Shape)],
     ) -> Self {
-        let caption = |figure: &(Point, Shape)| match frame.cards() {
-            Some(_) => frame.caption(*figure),
-            None if frame.has_ring() => Some(caption_area(figure)),
-            None => frame.has_captions().then(|| captions_of(figure)),
+        let is_crowd = frame.cards().is_none() && !frame.has_ring();
+        let caption = |figure: &(Point, Shape)| {
+            if is_crowd {
+                return frame.has_captions().then(|| captions_of(figure));
+            }
+            frame.text_below(*figure)
         };
         let down = cluster.processes().filter(|(_, process)| !process.up);
         let down = down.filter_map(|(id, _)| {
@@ -84,83 +84,59 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// Outlines at most one quorum. The crowns that mark Multi-Paxos leaders are added to `written`, like text.
-    pub(crate) fn with_quorum(
-        cluster: &Cluster,
-        names: &Names,
-        frame: Frame,
-        figures: &'a [(Point, Shape)],
-        quorum: Option<PartialQuorum>,
-    ) -> Self {
-        let mut floor = Self::without_quorums(cluster, frame, figures);
-        floor.written.extend(crowns(cluster, figures));
-        if let Some(quorum) = quorum {
-            let kind = match quorum.chosen {
-                false => OutlineKind::Forming,
-                true => OutlineKind::Chosen,
+    /// Adds the rings and the labels of these quorums. If several have chosen a value, the later ones are rivals of the
+    /// first.
+    pub(crate) fn mark(&mut self, frame: Frame, labeled: Vec<(PartialQuorum, String)>) {
+        let mut tags = Vec::new();
+        for (index, (quorum, label)) in labeled.into_iter().enumerate() {
+            let kind = match index {
+                _ if !quorum.chosen => OutlineKind::Forming,
+                0 => OutlineKind::Chosen,
+                _ => OutlineKind::Rival,
             };
-            let tag = Tag::new(names, &quorum, 0);
-            let (outline, tag) =
-                outlines::outline(tag, (&quorum, kind), figures, frame, &floor.taken());
-            floor.written.extend(tag.as_ref().map(|tag| tag.area));
-            floor.outlines.extend(outline);
-            floor.tags.extend(tag);
-            floor.partial_quorums.push(quorum);
+            let outline = outlines::outline(&self.partial_quorums, &quorum, kind, self.figures);
+            self.outlines.push(outline);
+            self.partial_quorums.push(quorum);
+            self.written.extend(self.signs(frame, index));
+            tags.push(Tag::new(label, index, kind));
         }
-        floor
-    }
-
-    /// Outlines and labels the quorum that chose the first value, and the `rival` quorum that chose another.
-    pub(crate) fn mark_conflict(
-        &mut self,
-        names: &Names,
-        frame: Frame,
-        first: &PartialQuorum,
-        rival: &PartialQuorum,
-    ) {
-        let value = rival
-            .value
-            .map(|it| names.value_text(it))
-            .unwrap_or_default();
-        for (quorum, other, kind, label) in [
-            (
-                first,
-                rival,
-                OutlineKind::Chosen,
-                Tag::new(names, first, 0).text,
-            ),
-            (
-                rival,
-                first,
-                OutlineKind::Rival,
-                t!("{value} is chosen too"),
-            ),
-        ] {
-            self.mark(frame, quorum.clone(), kind, label, &other.members);
+        for tag in tags {
+            let placed = self.place(frame, tag);
+            self.written.extend(placed.as_ref().map(|tag| tag.area));
+            self.tags.extend(placed);
         }
     }
 
-    /// Adds a labeled outline around a group of processes. If possible, the label goes beside a member that is not in
-    /// `shared`, the processes that another outline also encloses.
-    #[doc(hidden)]
-    pub fn mark(
-        &mut self,
-        frame: Frame,
-        quorum: PartialQuorum,
-        kind: OutlineKind,
-        label: String,
-        shared: &[ProcessId],
-    ) {
-        let (tag, taken) = (Tag::saying(label, self.partial_quorums.len()), self.taken());
-        let mut own = quorum.members.iter().filter(|id| !shared.contains(id));
-        let apart =
-            own.find_map(|id| tag.beside(&[self.figures[usize::from(id.0)]], frame, &taken));
-        let (outline, tag) = outlines::outline(tag, (&quorum, kind), self.figures, frame, &taken);
-        let tag = apart.or(tag);
-        self.written.extend(tag.as_ref().map(|tag| tag.area));
-        self.outlines.extend(outline);
-        self.tags.extend(tag);
-        self.partial_quorums.push(quorum);
+    /// Returns the areas of the signs on the members of the quorum with this index. Only a quorum that has chosen a
+    /// value has signs, and only if its members are large enough.
+    pub(crate) fn signs(&self, frame: Frame, index: usize) -> Vec<Area> {
+        let (earlier, quorum) = (&self.partial_quorums[..index], &self.partial_quorums[index]);
+        if !quorum.chosen || frame.is_small() {
+            return Vec::new();
+        }
+        let sign =
+            |&id: &ProcessId| outlines::sign_area(earlier, id, self.figures[usize::from(id.0)]);
+        quorum.members.iter().map(sign).collect()
+    }
+
+    /// Positions a label, if possible beside members that are in no other quorum. A label may be left out for lack of
+    /// room, unless it tells several quorums apart.
+    fn place(&self, frame: Frame, tag: Tag) -> Option<Tag> {
+        let (all, taken) = (&self.partial_quorums, self.taken());
+        let members = &all[tag.quorum].members;
+        let figure = |id: &ProcessId| self.figures[usize::from(id.0)];
+        let is_own = |id: &&ProcessId| outlines::memberships(all, **id) < 2.0;
+        let own = Vec::from_iter(members.iter().filter(is_own).map(figure));
+        let members = Vec::from_iter(members.iter().map(figure));
+        let free = [&own, &members]
+            .into_iter()
+            .find_map(|figures| tag.beside(figures, frame, &taken));
+        if free.is_some() || all.len() == 1 {
+            return free;
+        }
+        let &(at, _) = own.first().or(members.first())?;
+        let area = nearest_free(Area { at, ..tag.area }, &taken, frame);
+        Some(tag.at(area.at))
     }
 
     /// Returns the areas of the processes and of all text.

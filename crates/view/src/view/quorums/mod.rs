@@ -3,7 +3,7 @@
 //! | file | purpose |
 //! |---|---|
 //! | `partial_quorums` | a group of acceptors that have promised or voted in a ballot, and how many more it needs |
-//! | `outlines` | draws the outline around such a group, and places its label |
+//! | `outlines` | draws a ring around each member of such a group, and places its label |
 //! | `floor` | collects the outlines that are drawn behind the processes, and notes where their labels and the processes' captions are, so that messages can avoid them |
 //! | `thread` | draws a labeled line from an acceptor to the proposer that adopts its vote |
 

@@ -1,4 +1,5 @@
-//! Draws outlines around quorums, and places their labels (*tags*).
+//! Marks a quorum with a ring around each of its members, and places its label (*tag*). A ring follows its own
+//! process, so it is the same in any layout.
 //!
 //! The *stage* is the picture of the cluster, and a *card* is a box on it that lists a process's state. `figures` has
 //! the center and outline of each process. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
@@ -7,24 +8,29 @@ use crate::base::{ProcessId, Vote, t};
 use crate::simulation::Names;
 use crate::view::area::Area;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, hull_path, within};
+use crate::view::geometry::{Point, Shape, px, within};
 use crate::view::letters::width;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
-/// The gap between the members of a quorum and its outline.
-const PADDING: f64 = 7.0;
-/// The radius of a card's corners, as its outline follows them.
-const CORNER: f64 = 14.0;
-/// The minimum distance from an outline to the sides of the stage.
-const EDGE: f64 = 2.0;
+#[allow(deprecated)]
+pub use crate::compat::islands;
+
+/// The thickness of a ring. A member of several quorums has one ring outside the other.
+const RING: f64 = 3.0;
+/// The radius of a card's corners.
+const CORNER: f64 = 12.0;
+/// The radius of the sign on each member of a quorum that has chosen a value.
+pub(crate) const SIGN_RADIUS: f64 = 8.0;
+/// The width that this sign takes in the quorum's label.
+pub(crate) const SIGN_WIDTH: f64 = 14.0;
+/// The gap between a process and a label, which clears the rings and the signs.
+const LABEL_GAP: f64 = 11.0;
 /// The height in pixels of the captions below an acceptor that has no card.
 pub const CAPTIONS: f64 = 30.0;
-/// The most members that get an outline. A larger quorum is shown only by marks on its members.
-const MAX_MEMBERS: usize = 12;
 /// The font size of a label.
 const FONT_SIZE: f64 = 12.0;
 /// Half the height of a label.
-const HALF_HEIGHT: f64 = 9.0;
+const HALF_HEIGHT: f64 = 10.0;
 
 /// The label of a quorum's outline.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +43,7 @@ pub struct Tag {
     pub quorum: usize,
 }
 
-/// An outline around the members of a quorum.
+/// The rings around the members of a quorum.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outline {
     /// Its SVG path data.
@@ -78,61 +84,100 @@ pub fn outlines(
             true => OutlineKind::Chosen,
             false => OutlineKind::Forming,
         };
-        let (outline, tag) = outline(
-            Tag::new(names, quorum, index),
-            (quorum, kind),
-            figures,
-            frame,
-            &taken,
-        );
+        let members = quorum.members.iter().map(|id| figures[usize::from(id.0)]);
+        let tag = Tag::new(label(names, quorum), index, kind);
+        let tag = tag.beside(&Vec::from_iter(members), frame, &taken);
         taken.extend(tag.as_ref().map(|tag| tag.area));
-        drawn.extend(outline);
+        drawn.push(outline(&all[..index], quorum, kind, figures));
         tags.extend(tag);
     }
     (drawn, tags)
 }
 
-/// Returns the outline of one quorum, and its label if there is room. Members that do not stand together are outlined
-/// separately, because a line between them would look like a network link.
+/// Returns the rings of a quorum, which lie outside those of the `earlier` quorums.
 pub(crate) fn outline(
-    tag: Tag,
-    (quorum, kind): (&PartialQuorum, OutlineKind),
+    earlier: &[PartialQuorum],
+    quorum: &PartialQuorum,
+    kind: OutlineKind,
     figures: &[(Point, Shape)],
-    frame: Frame,
-    taken: &[Area],
-) -> (Option<Outline>, Option<Tag>) {
-    if !(1..=MAX_MEMBERS).contains(&quorum.members.len()) {
-        // An outline around more than `MAX_MEMBERS` would be unreadable, so show only the label, above the proposer.
-        let has_count = !quorum.chosen && !quorum.members.is_empty();
-        let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
-        return (None, at.map(|at| tag.at(at)));
-    }
-    let islands = islands(&quorum.members, figures);
-    let members = islands.concat();
-    let outline = Outline {
-        path: islands.iter().map(|island| around(island, frame)).collect(),
-        quorum: tag.quorum,
-        kind,
+) -> Outline {
+    let around = |&id: &ProcessId| {
+        let gap = RING * (memberships(earlier, id) + 0.5);
+        ring(figures[usize::from(id.0)], gap)
     };
-    let free = tag.beside(&members, frame, taken);
-    // A chosen quorum needs no label, because the status line names its value.
-    (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
+    Outline {
+        path: quorum.members.iter().map(around).collect(),
+        quorum: earlier.len(),
+        kind,
+    }
+}
+
+/// Returns the number of these quorums that a process is in.
+pub(crate) fn memberships(quorums: &[PartialQuorum], id: ProcessId) -> f64 {
+    let own = quorums.iter().filter(|quorum| quorum.members.contains(&id));
+    own.count() as f64
+}
+
+/// Returns the area of a quorum's sign at the top left corner of a member, beside the signs of the `earlier` quorums.
+pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point, Shape)) -> Area {
+    let Area { at, w, h } = Area::around(figure);
+    let (left, up) = match figure.1 {
+        Shape::Box(..) => (w - SIGN_RADIUS + 2.0, h + 1.0),
+        _ => (0.75 * w, 0.75 * h + 4.0),
+    };
+    Area {
+        at: Point {
+            x: at.x - left + (2.0 * SIGN_RADIUS + 1.0) * memberships(earlier, id),
+            y: at.y - up,
+        },
+        w: SIGN_RADIUS,
+        h: SIGN_RADIUS,
+    }
+}
+
+/// Returns the path data of a line that runs around a process, `gap` pixels from its outline.
+pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
+    let Area { at, w, h } = Area::around(figure).grown(gap);
+    let radius = match figure.1 {
+        Shape::Box(..) => (CORNER + gap).min(h),
+        _ => h,
+    };
+    let start = Point {
+        x: at.x - w,
+        y: at.y - h + radius,
+    };
+    let [across, down, r] = [2.0 * (w - radius), 2.0 * (h - radius), radius].map(px);
+    let arc = format!("a{r} {r} 0 0 1");
+    format!(
+        "M{start}{arc} {r}-{r}h{across}{arc} {r} {r}v{down}{arc}-{r} {r}h-{across}{arc}-{r}-{r}Z"
+    )
+}
+
+/// Returns the text of a quorum's label.
+pub(crate) fn label(names: &Names, quorum: &PartialQuorum) -> String {
+    let value = match quorum.value {
+        Some(value) if quorum.chosen => names.value_text(value),
+        _ => return progress_text(names, quorum),
+    };
+    if quorum.ballot.is_none() {
+        return t!("{value} is chosen");
+    }
+    t!(
+        "{value} chosen in {ballot}",
+        ballot = names.ballot_text(quorum.ballot)
+    )
 }
 
 impl Tag {
-    /// Creates the label of a quorum, not yet positioned.
-    pub(crate) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
-        let text = match quorum.value.filter(|_| quorum.chosen) {
-            Some(value) => t!("{value} is chosen", value = names.value_text(value)),
-            None => progress_text(names, quorum),
+    /// Creates the label of the quorum with this index, not yet positioned.
+    pub(crate) fn new(text: String, index: usize, kind: OutlineKind) -> Self {
+        let sign = match kind {
+            OutlineKind::Forming => 0.0,
+            OutlineKind::Chosen | OutlineKind::Rival => SIGN_WIDTH,
         };
-        Self::saying(text, index)
-    }
-
-    pub(crate) fn saying(text: String, index: usize) -> Self {
         let area = Area {
             at: Point { x: 0.0, y: 0.0 },
-            w: width(&text, FONT_SIZE) / 2.0 + 7.0,
+            w: (width(&text, FONT_SIZE) + sign) / 2.0 + 7.0,
             h: HALF_HEIGHT,
         };
         Self {
@@ -153,128 +198,38 @@ impl Tag {
         tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0))
     }
 
-    fn at(mut self, at: Point) -> Self {
+    pub(crate) fn at(mut self, at: Point) -> Self {
         self.area.at = at;
         self
     }
 }
 
-/// Returns the position above a quorum's proposer for a label of this half width.
-fn above_proposer(
-    quorum: &PartialQuorum,
-    figures: &[(Point, Shape)],
-    half: f64,
-    frame: Frame,
-) -> Point {
-    let owner = match quorum.ballot.is_none() {
-        // Without a ballot the proposer is unknown, so use the first member.
-        true => quorum.members[0],
-        false => quorum.ballot.proposer,
-    };
-    let (Point { x, y }, shape) = figures[usize::from(owner.0)];
-    Point {
-        x: within(x, half, frame.width - half),
-        y: (y - shape.half_height() - 14.0).max(11.0),
-    }
-}
-
-/// Splits a quorum into groups that can each be outlined without enclosing a process that is not a member.
-pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Point, Shape)>> {
-    let others = (0..).map(ProcessId).zip(figures);
-    let others: Vec<Area> = others
-        .filter(|(id, _)| !members.contains(id))
-        .map(|(_, &figure)| Area::around(figure))
-        .collect();
-    let mut islands: Vec<Vec<(Point, Shape)>> = Vec::new();
-    for &ProcessId(id) in members {
-        let figure = figures[usize::from(id)];
-        let can_take = |island: &&mut Vec<(Point, Shape)>| {
-            let joined: Vec<Area> = island
-                .iter()
-                .chain([&figure])
-                .map(|&each| Area::around(each))
-                .collect();
-            others.iter().all(|other| is_outside(other, &joined))
-        };
-        match islands.iter_mut().find(can_take) {
-            Some(island) => island.push(figure),
-            None => islands.push(vec![figure]),
-        }
-    }
-    islands
-}
-
-/// Returns whether a straight line separates the rectangle `other` from the convex hull of the rectangles in `hull`. It
-/// tries only a few slopes, so a close case counts as inside.
-fn is_outside(other: &Area, hull: &[Area]) -> bool {
-    let separates = |(dx, dy): (f64, f64)| {
-        let middle = |area: &Area| (area.at.x - other.at.x) * dx + (area.at.y - other.at.y) * dy;
-        let reach = |area: &Area| (area.w + other.w) * dx.abs() + (area.h + other.h) * dy.abs();
-        hull.iter().all(|area| middle(area) > reach(area))
-            || hull.iter().all(|area| -middle(area) > reach(area))
-    };
-    let slopes = (-4..=4).map(|step| f64::from(step) / 4.0);
-    slopes
-        .into_iter()
-        .any(|slope| separates((1.0, slope)) || separates((slope, 1.0)))
-}
-
-/// Returns the path data of the outline around these processes.
-fn around(members: &[(Point, Shape)], frame: Frame) -> String {
-    let cards = frame.cards().is_some();
-    let below = match frame.has_captions() && !cards {
-        true => CAPTIONS,
-        false => 0.0,
-    };
-    let corners = members.iter().flat_map(|&(Point { x, y }, shape)| {
-        // The path runs around these points at a fixed radius, so they are the centers of a card's round corners, or
-        // the center of any other shape.
-        let (w, h) = match cards {
-            true => (shape.half_width() - CORNER, shape.half_height() - CORNER),
-            false => (0.0, 0.0),
-        };
-        [(-w, -h), (w, -h), (w, h + below), (-w, h + below)].map(|(dx, dy)| Point {
-            x: x + dx,
-            y: y + dy,
-        })
-    });
-    let corners: Vec<Point> = corners.collect();
-    let radius = match cards {
-        true => CORNER,
-        false => members
-            .iter()
-            .map(|(_, shape)| shape.half_height())
-            .fold(0.0, f64::max),
-    };
-    let radius = radius + PADDING;
-    // On a narrow stage the cards reach the edges, so keep the outline from running off.
-    let inside = |at: &Point| Point {
-        x: within(at.x, radius + EDGE, frame.width - radius - EDGE),
-        ..*at
-    };
-    let corners: Vec<Point> = corners.iter().map(inside).collect();
-    hull_path(&corners, radius)
-}
-
 /// Returns the candidate positions of a label: above the highest member or below the lowest, and shifted to either
 /// side.
 fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<Item = Point> {
-    let by_height = |a: &&(Point, Shape), b: &&(Point, Shape)| a.0.y.total_cmp(&b.0.y);
-    let top = members.iter().min_by(by_height).copied();
-    let bottom = members.iter().max_by(by_height).copied();
-    let captions = match frame.has_captions() && frame.cards().is_none() {
-        true => CAPTIONS + 1.5 * HALF_HEIGHT,
-        false => 0.0,
+    let captions = if frame.has_captions() && frame.cards().is_none() {
+        CAPTIONS + HALF_HEIGHT / 2.0
+    } else {
+        0.0
     };
-    let (width, height) = (frame.width, frame.height);
-    let ends = [
-        top.map(|(at, shape)| (at, -shape.half_height() - HALF_HEIGHT - 1.0)),
-        bottom.map(|(at, shape)| (at, shape.half_height() + HALF_HEIGHT + 1.0 + captions)),
+    let by_height = |a: &&(Point, Shape), b: &&(Point, Shape)| a.0.y.total_cmp(&b.0.y);
+    let clearance = |shape: &Shape| shape.half_height() + LABEL_GAP + HALF_HEIGHT;
+    let top = members.iter().min_by(by_height);
+    let bottom = members.iter().max_by(by_height);
+    let mut ends = [
+        top.map(|(at, shape)| (at.x, at.y - clearance(shape))),
+        bottom.map(|(at, shape)| (at.x, at.y + clearance(shape) + captions)),
     ];
-    ends.into_iter().flatten().flat_map(move |(at, beyond)| {
-        [0.0, 0.8, -0.8, 1.6, -1.6, 2.6, -2.6].map(|aside| Point {
-            x: within(at.x + aside * half, half, width - half),
-            y: within(at.y + beyond, HALF_HEIGHT + 1.0, height - HALF_HEIGHT - 1.0),
+    // On an upright stage the members form a row, and most messages pass above it.
+    if frame.upright() {
+        let middle = members.iter().map(|(at, _)| at.x).sum::<f64>() / members.len() as f64;
+        ends = [ends[1], ends[0]].map(|end| end.map(|(_, y)| (middle, y)));
+    }
+    let (width, height) = (frame.width, frame.height);
+    ends.into_iter().flatten().flat_map(move |(x, y)| {
+        [0.0, 0.4, -0.4, 0.8, -0.8, 1.6, -1.6, 2.6, -2.6].map(|aside| Point {
+            x: within(x + aside * half, half + RING, width - half - RING),
+            y: within(y, HALF_HEIGHT + 1.0, height - HALF_HEIGHT - 1.0),
         })
     })
 }

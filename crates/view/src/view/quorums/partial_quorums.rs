@@ -35,7 +35,7 @@ pub struct PartialQuorum {
 }
 
 impl PartialQuorum {
-    /// Returns whether two groups share a member. Their outlines on screen can overlap even if they share none.
+    /// Returns whether two groups share a member.
     pub fn meets(&self, other: &Self) -> bool {
         self.members
             .iter()

@@ -35,7 +35,7 @@ pub struct Thread {
 
 /// Moves an area to the nearest position where it is inside the picture and covers nothing. Returns it unchanged if
 /// there is none.
-fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
+pub(crate) fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
     const STEP: f64 = 8.0;
     let is_free = |area: &Area| {
         area.is_inside((frame.width, frame.height))

@@ -6,10 +6,11 @@
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN};
 use crate::view::floor::Floor;
+use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::node::Countdown;
-use crate::view::outlines::OutlineKind;
+use crate::view::outlines::{Outline, OutlineKind, SIGN_RADIUS, SIGN_WIDTH};
 use crate::view::thread::Thread;
 
 use super::text::{line, spans};
@@ -42,34 +43,64 @@ impl Timer {
     }
 }
 
-/// Draws the quorum outlines. Each path consists of overlapping parts, so its fill is painted over its stroke, which
-/// hides the inner lines.
-#[inline(never)]
-pub fn outlines(hues: Hues, floor: &Floor) -> Element {
-    Element::default().with_all(floor.outlines.iter().map(|outline| {
-        let kind = match outline.kind {
-            OutlineKind::Forming => "forming",
-            OutlineKind::Chosen => "chosen",
-            OutlineKind::Rival => "rival",
-        };
-        let hue = hues.of_quorum(&floor.partial_quorums[outline.quorum]);
-        Element::path(&[CLASSES[hue], kind], &outline.path)
-    }))
+/// Returns the CSS class that colors a quorum.
+fn color(hues: Hues, floor: &Floor, outline: &Outline) -> &'static str {
+    match outline.kind {
+        OutlineKind::Forming => CLASSES[hues.of_quorum(&floor.partial_quorums[outline.quorum])],
+        OutlineKind::Chosen => "chosen",
+        OutlineKind::Rival => "rival",
+    }
 }
 
-/// Draws the labels of the outlines.
+/// Draws the rings around the members of the quorums, each on a soft glow.
 #[inline(never)]
-pub fn tags(hues: Hues, floor: &Floor) -> Element {
-    Element::default().with_all(floor.tags.iter().map(|tag| {
-        let hue = CLASSES[hues.of_quorum(&floor.partial_quorums[tag.quorum])];
-        let at = Point {
-            y: tag.area.at.y + 4.0,
-            ..tag.area.at
+pub fn outlines(hues: Hues, floor: &Floor) -> Element {
+    let all = |class| {
+        let path = move |outline: &Outline| {
+            Element::path(&[class, color(hues, floor, outline)], &outline.path)
         };
-        Element::new("g", &["tag", hue])
-            .with(Element::rectangle(&["plate"], tag.area, 9.0))
-            .with(line("", at, Element::text(&tag.text)))
-    }))
+        floor.outlines.iter().map(path)
+    };
+    Element::default().with_all(all("glow").chain(all("members")))
+}
+
+/// Draws a diamond for the quorum that chose the first value, and a cross for its rival.
+fn sign(kind: OutlineKind, at: Point) -> Option<Element> {
+    let data = match kind {
+        OutlineKind::Forming => return None,
+        OutlineKind::Chosen => "M0-3.5L3.5 0 0 3.5-3.5 0Z",
+        OutlineKind::Rival => "M-3-3L3 3M3-3L-3 3",
+    };
+    Some(Element::path(&[], data).placed(at, 1.0))
+}
+
+/// Draws the label of each quorum, and its sign on each of its members.
+#[inline(never)]
+pub fn tags(hues: Hues, floor: &Floor, frame: Frame) -> Element {
+    let mut drawn = Element::default();
+    for outline in &floor.outlines {
+        let color = color(hues, floor, outline);
+        for Area { at, .. } in floor.signs(frame, outline.quorum) {
+            let disc = Element::circle(&[], at, SIGN_RADIUS);
+            let seal = Element::new("g", &["seal", color]).with(disc);
+            drawn = drawn.with(seal.with_all(sign(outline.kind, at)));
+        }
+        for tag in floor.tags.iter().filter(|tag| tag.quorum == outline.quorum) {
+            let Area { at, w, h } = tag.area;
+            let x = at.x - w + h + 2.0;
+            let sign = sign(outline.kind, Point { x, ..at });
+            let baseline = Point {
+                x: at.x + sign.as_ref().map_or(0.0, |_| SIGN_WIDTH / 2.0),
+                y: at.y + 4.0,
+            };
+            let label = Element::new("g", &["tag", color])
+                .with(Element::rectangle(&["plate"], tag.area, h))
+                .with_all(sign)
+                .with(line("", baseline, Element::text(&tag.text)));
+            drawn = drawn.with(label);
+        }
+    }
+    drawn
 }
 
 /// Draws the lines of the threads.

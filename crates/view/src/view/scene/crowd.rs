@@ -35,8 +35,6 @@ pub struct DrawOptions {
     pub at: Point,
     pub shape: Shape,
     pub is_selected: bool,
-    /// Whether it gets a check mark, because its vote helped to choose the value.
-    pub is_chooser: bool,
     /// Whether the picture shows only what another process knows about this one. The `process` module then gives it a
     /// CSS class that fades it.
     pub is_remote: bool,
@@ -157,25 +155,17 @@ impl Figure<'_> {
         }
         let at = |y| Point { x: 0.0, y };
         let name = Element::text(self.shown_name());
-        let (texts, x) = match self.options.shape {
-            Shape::Box(w, h) if self.shows_activity() => {
+        match self.options.shape {
+            Shape::Box(_, h) if self.shows_activity() => {
                 let doing = line(
                     "doing",
                     at((h * 0.36).max(9.0)),
                     spans(Some(self.hues), &self.shown_activity()),
                 );
-                (line("who", at(-h * 0.22), name).with(doing), Some(w - 4.0))
+                line("who", at(-h * 0.22), name).with(doing)
             }
-            Shape::Box(w, _) => (
-                line("who", at(5.0), name),
-                self.frame.has_captions().then_some(w - 4.0),
-            ),
-            Shape::Circle(r) | Shape::Diamond(r) => (line("who", at(5.0), name), Some(r * 0.82)),
-        };
-        // This is the check mark of an acceptor whose vote helped to choose the value.
-        let mark =
-            |x| Element::path(&["mark"], "M-6 0l4 5 8-10").placed(Point { x, y: -24.0 }, 1.0);
-        texts.with_all(x.filter(|_| self.options.is_chooser).map(mark))
+            _ => line("who", at(5.0), name),
+        }
     }
 
     /// Returns the name for screen readers: the visible text in order, then the roles, which only color and shape show,

@@ -6,12 +6,12 @@
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
 use crate::simulation::{Cluster, ProcessSpec};
+use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form, USUAL_TITLE_WIDTH};
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, length};
 use crate::view::letters::{bold_width, columns};
-use crate::view::network::enclosure::extent;
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
@@ -163,6 +163,11 @@ fn card_frame(
 fn least_covering_point(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
     const STEP: f64 = 12.0;
     let (home, shape) = figures[index];
+    let extent = |figure: &(Point, Shape)| {
+        let area = Area::around(*figure).grown(STEP / 2.0);
+        let caption = frame.text_below(*figure);
+        caption.map_or(area, |caption| area.with(&caption))
+    };
     let others = figures
         .iter()
         .enumerate()

@@ -11,7 +11,8 @@
 //! | `process` | draws a process, usually as a *card*: a box that lists its state |
 //! | `crowd` | draws a process as a small shape with captions, if there is no room for cards |
 //! | `text` | draws text, and the fields and progress bar of a card |
-//! | `network` | draws network links and partitions |
+//! | `network` | draws network links |
+//! | `partition` | draws the divider of a partition, or each process's side |
 //! | `annotations` | draws quorum outlines, timers, and the line from a vote to the proposer that adopts it |
 //! | `message` | draws a message, with its label or as a small marker |
 //! | `losses` | draws a cross where a message was lost |
@@ -22,6 +23,7 @@ mod layout;
 mod losses;
 pub mod message;
 mod network;
+mod partition;
 mod process;
 mod stage;
 pub(crate) mod text;
@@ -29,6 +31,6 @@ pub(crate) mod text;
 pub use annotations::Timer;
 pub use layout::{Extent, Layout};
 pub use losses::cross;
-pub use network::{has_too_many_links, network};
+pub use network::has_too_many_links;
 pub use stage::{Focus, Item, Layer, Scene, Stage};
 pub use text::tint;

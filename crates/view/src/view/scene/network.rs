@@ -1,13 +1,18 @@
-//! Draws the network links between processes, and the boundary of a partition.
+//! Draws the network links between processes, with the partition that cuts them.
+
+use std::rc::Rc;
 
 use crate::base::{ProcessId, Roles, shorten_name, t};
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Setup};
+use crate::view::area::Area;
 use crate::view::barriers::{barred, talk};
 use crate::view::element::{Element, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
+
+use super::partition::{self, Sign};
 
 /// With this many links or more, links are no longer clickable. They can then be reached only through the panel of a
 /// selected process.
@@ -36,22 +41,16 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
     links > MAX_LINKS
 }
 
-/// Draws the boundary of a partition and the links, between processes that the caller has placed.
-#[doc(hidden)]
-pub fn network<P: Protocol>(
-    setup: &Setup,
-    cluster: &Cluster<P>,
-    frame: Frame,
-    figures: &[(Point, Shape)],
-) -> [Element; 2] {
-    let network = Network {
-        figures: figures.to_vec(),
-        ids: setup.ids().collect(),
-        inspected: None,
-        link: None,
-        roles: Vec::new(),
-    };
-    network.draw(setup, cluster, frame).0
+/// The drawing of the network.
+#[derive(Clone)]
+pub struct DrawnNetwork {
+    pub links: Rc<Element>,
+    /// The straight line between the sides of a partition, and the strip that it runs in.
+    pub divider: Rc<Element>,
+    pub wall: Option<Wall>,
+    /// The signs of a partition, which are painted over the processes.
+    pub signs: Rc<Element>,
+    pub sign_areas: Vec<Area>,
 }
 
 /// Everything that the drawing of the network depends on, besides the scenario, the size of the picture and the cut
@@ -70,25 +69,26 @@ pub struct Network {
 }
 
 impl Network {
-    /// Draws the boundary and the links. Also returns the wall if the boundary is straight.
+    /// Draws the links and the partition.
     pub fn draw<P: Protocol>(
         &self,
         setup: &Setup,
         cluster: &Cluster<P>,
         frame: Frame,
-    ) -> ([Element; 2], Option<Wall>) {
+    ) -> DrawnNetwork {
         let figure = |id: ProcessId| self.figures[usize::from(id.0)];
         let split = Split::among(cluster, &self.ids, figure, frame);
-        let wall = split.path(&figure, frame).map(|(data, thick)| {
-            let wall = Element::path(&["wall"], &data).length("stroke-width", thick);
-            [
-                wall,
-                Element::path(&["wall", "stones"], &data).length("stroke-width", thick - 2.0),
-            ]
-        });
         let links = self.links(setup, &|from, to| cluster.is_cut(from, to), &split);
-        let boundary = Element::default().with_all(wall.into_iter().flatten());
-        ([boundary, links], split.wall)
+        let signs = partition::signs(&split, &self.figures, frame);
+        DrawnNetwork {
+            links: links.into(),
+            divider: partition::divider(&split).into(),
+            wall: split.wall,
+            signs: Element::default()
+                .with_all(signs.iter().map(Sign::draw))
+                .into(),
+            sign_areas: signs.iter().map(|sign| sign.area).collect(),
+        }
     }
 
     /// Returns the pairs of processes whose links are drawn.
@@ -142,8 +142,13 @@ impl Network {
             let data = format!("M{start}L{end}");
             match (is_cut(from, to), is_cut(to, from)) {
                 (false, false) => whole += &data,
-                // Draw nothing, because the partition's boundary already shows that this link is cut.
-                _ if split.parts(from, to) => {}
+                // The partition has a sign of its own, so its links need no bars. Too many of them would hide it.
+                _ if split.parts(from, to) => {
+                    let has_client = [from, to].iter().any(|&id| setup.spec(id).roles.client);
+                    if pairs.len() < MAX_CLICKABLE_LINKS && !has_client {
+                        severed += &data;
+                    }
+                }
                 (there, back) => {
                     severed += &data;
                     bars += &barred((start, end, there, back));

@@ -41,6 +41,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         class_if(options.is_dim, "dim"),
         class_if(options.is_remote, "stranger"),
         class_if(node.has(Badge::Learned), "learned"),
+        class_if(node.has(Badge::Leader), "leads"),
         class_if(node.has(Badge::Stale), "stale"),
         class_if(cards.is_some(), "detailed"),
     ];
@@ -70,8 +71,8 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         class_if(owns, "owner"),
         class_if(owns, CLASSES[figure.hues.of(figure.id)]),
     ];
-    let [shapes, lines] = text::face(figure.hues, figure.id, &face);
-    let crown = node.has(Badge::Crown).then(|| {
+    let [shapes, lines] = text::face(figure.hues, figure.id, &face, owns);
+    let crown = node.has(Badge::Leader).then(|| {
         let y = -options.shape.half_height() - TIMER_GAP;
         Element::path(&["crown"], CROWN).placed(Point { x: 0.0, y }, 1.0)
     });

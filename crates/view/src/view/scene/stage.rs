@@ -26,23 +26,23 @@ use crate::view::wall::Wall;
 
 use super::annotations::{self, Timer};
 use super::crowd::{DrawOptions, Figure};
-use super::network::{Network, has_too_many_links};
+use super::network::{DrawnNetwork, Network, has_too_many_links};
 use super::process;
 
 /// The layers of a scene, from the bottom up. Timers and messages are painted between `Processes` and `Tags`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
-    /// The outlines of quorums.
-    Quorums,
-    /// The boundary of a partition.
+    /// The divider of a partition.
     Boundary,
     /// The network links.
     Links,
+    /// The rings around the members of quorums.
+    Quorums,
     /// The lines from a vote to the proposer that adopts it (*threads*), which pass behind cards.
     Threads,
     /// The processes.
     Processes,
-    /// The labels of quorums.
+    /// The labels and signs of quorums, and the signs of a partition.
     Tags,
     /// The labels of threads, and the captions of processes that have no card.
     Words,
@@ -134,7 +134,6 @@ enum Source<P: Described> {
 type CachedProcess<P> = ((Source<P>, DrawOptions), [Rc<Element>; 2]);
 /// The cached drawings of the boundary and the links, with their key.
 type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
-type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
 /// Builds the scenes of one scenario.
 pub struct Stage<P: Described> {
@@ -179,7 +178,10 @@ impl<P: Described> Stage<P> {
         let ids = moment.cluster.processes().map(|(id, _)| id);
         let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
-        let floor = P::floor(moment, placement);
+        let network = self.network(moment, placement, focus, &ids);
+        let mut floor = Floor::without_quorums(moment.cluster, frame, figures);
+        floor.written.extend(&network.sign_areas);
+        floor.mark(frame, P::marked_quorums(moment, placement));
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
         // If a thread's label has no room, leave the label out, since the table of ballots shows the same information.
@@ -191,11 +193,10 @@ impl<P: Described> Stage<P> {
             index: 0,
             drawing,
         };
-        let ([boundary, links], wall) = self.network(moment, placement, focus, &ids);
         let mut items = vec![
+            item(Layer::Boundary, network.divider),
+            item(Layer::Links, network.links),
             item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
-            item(Layer::Boundary, boundary),
-            item(Layer::Links, links),
             item(Layer::Threads, annotations::threads(&threads).into()),
         ];
         let mut words = Vec::new();
@@ -210,7 +211,14 @@ impl<P: Described> Stage<P> {
                 words.extend((!above.children.is_empty()).then(|| item(Layer::Words, above)));
             }
         }
-        items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
+        items.push(item(
+            Layer::Tags,
+            annotations::tags(hues, &floor, frame).into(),
+        ));
+        items.push(Item {
+            index: 1,
+            ..item(Layer::Tags, network.signs)
+        });
         items.append(&mut words);
         items.extend((!labeled.is_empty()).then(|| Item {
             index: u16::MAX,
@@ -227,7 +235,7 @@ impl<P: Described> Stage<P> {
             written,
             is_split: moment.cluster.failure(Invariant::Agreement).is_some(),
             outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
-            wall,
+            wall: network.wall,
         }
     }
 
@@ -252,8 +260,8 @@ impl<P: Described> Stage<P> {
         let key = (network, cluster.cuts().to_vec());
         self.network.take_if(|(known, _)| *known != key);
         let (_, drawings) = self.network.get_or_insert_with(|| {
-            let (drawings, wall) = key.0.draw(setup, cluster, frame);
-            (key, (drawings.map(Rc::new), wall))
+            let drawn = key.0.draw(setup, cluster, frame);
+            (key, drawn)
         });
         drawings.clone()
     }
@@ -314,11 +322,6 @@ fn options(
     focus: Focus,
 ) -> DrawOptions {
     let figure = floor.figures[usize::from(id.0)];
-    // A quorum that is too large for an outline has a check mark on each member.
-    let chosen = floor
-        .partial_quorums
-        .iter()
-        .find(|quorum| quorum.chosen && floor.outlines.is_empty());
     // Finding the room for captions compares each process with all others, so do it only for the small shapes that need
     // it: not for cards or a ring.
     let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
@@ -333,7 +336,6 @@ fn options(
         at: figure.0,
         shape: figure.1,
         is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),
-        is_chooser: chosen.is_some_and(|quorum| quorum.members.contains(&id)),
         is_remote,
         is_dim: !focus.spotlight.is_empty() && !focus.spotlight.contains(&About::Process(id)),
         room,

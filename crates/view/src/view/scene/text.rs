@@ -7,6 +7,7 @@ use crate::view::element::Element;
 use crate::view::face::parts::{Anchor, Face, Meter, Text, Tint};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
+use crate::view::letters::bold_width;
 
 /// The most segments of the bar that shows the progress toward a quorum. A larger quorum has one continuous bar.
 const MAX_SEGMENTS: u16 = 7;
@@ -70,9 +71,10 @@ pub fn text(hues: Hues, text: &Text) -> Element {
     drawn
 }
 
-/// Draws the content of a card. Returns its shapes and name, and separately its other texts.
+/// Draws the content of a card. Returns its shapes and name, and separately its other texts. A proposer's name is on
+/// a badge in its color.
 #[inline(never)]
-pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
+pub fn face(hues: Hues, id: ProcessId, face: &Face, is_proposer: bool) -> [Vec<Element>; 2] {
     let (mut shapes, mut words) = (Vec::new(), Vec::new());
     if let Some(it) = face.badge {
         // The ring is thinner on a small card, so that it keeps clear of the name.
@@ -99,14 +101,33 @@ pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
             .map(|it| meter(CLASSES[hues.of(id)], it, MAX_SEGMENTS)),
     );
     for each in &face.texts {
-        let list = if each.kind == NAME {
-            &mut shapes
-        } else {
-            &mut words
-        };
-        list.push(text(hues, each));
+        match each.kind {
+            NAME if is_proposer => shapes.push(name_badge(hues, id, each)),
+            NAME => shapes.push(text(hues, each)),
+            _ => words.push(text(hues, each)),
+        }
     }
     [shapes, words]
+}
+
+/// Draws a proposer's name on a plate in its color, which ties the name in its ballots to that color.
+fn name_badge(hues: Hues, id: ProcessId, name: &Text) -> Element {
+    const PADDING: f64 = 4.0;
+    let h = 0.62 * name.size;
+    let w = (bold_width(&name.says.to_string(), name.size) / 2.0 + PADDING).max(h);
+    let x = name.at.x - PADDING + w;
+    let at = Point {
+        x,
+        y: name.at.y - 0.36 * name.size,
+    };
+    let centered = Text {
+        at: Point { x, ..name.at },
+        anchor: Anchor::Middle,
+        ..name.clone()
+    };
+    Element::new("g", &["name-badge", CLASSES[hues.of(id)]])
+        .with(Element::rectangle(&[], Area { at, w, h }, 6.0))
+        .with(text(hues, &centered))
 }
 
 /// Draws a bar with a segment for each member that the quorum needs, or with one segment if it needs more than `most`.

@@ -10,7 +10,7 @@ use crate::view::arrange::arranged;
 use crate::view::description::{Described as _, Moment};
 use crate::view::face::Tint;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, hull_path, px};
+use crate::view::geometry::{Point, px};
 use crate::view::hues::Hues;
 use crate::view::log_table::LogTable;
 use crate::view::node::Badge;
@@ -39,10 +39,11 @@ pub fn picture(scenario: &Scenario) -> Html {
     let places = arranged(scenario);
     let at = |id: ProcessId| point(places[usize::from(id.0)]);
     let chosen = partial_quorums(&cluster).into_iter();
-    let quorums = chosen.filter(|quorum| quorum.chosen).map(|quorum| {
-        let members: Vec<Point> = quorum.members.into_iter().map(at).collect();
-        html! { <path d={hull_path(&members, 14.0)} /> }
-    });
+    let members = chosen
+        .filter(|quorum| quorum.chosen)
+        .flat_map(|quorum| quorum.members);
+    let quorums =
+        members.map(|id| html! { <circle cx={px(at(id).x)} cy={px(at(id).y)} r="12.5" /> });
     let figures = cluster.processes().map(|(id, process)| {
         html! {
             <g transform={format!("translate({})", at(id))} class={classes!((!process.up).then_some("down"))}>

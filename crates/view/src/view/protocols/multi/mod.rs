@@ -26,7 +26,7 @@ mod table;
 
 pub(crate) use gists::gist;
 pub(crate) use labels::{is_quiet, label, reports_vote};
-pub(crate) use nodes::{countdown, crowns, has_left, lines, node, of_status, timeout_label};
+pub(crate) use nodes::{countdown, has_left, lines, node, of_status, timeout_label};
 pub(crate) use profile::MULTI_PAXOS;
 pub(crate) use steps::{ran, weight};
 pub(crate) use table::LogTabulator;

@@ -4,10 +4,7 @@ use crate::base::i18n::translate;
 use crate::base::{Phrase, ProcessId, Token, phrase, t, tp};
 use crate::protocol::multi::{self, Phase};
 use crate::simulation::{Cluster, Names};
-use crate::view::area::Area;
 use crate::view::face::parts::Tint;
-use crate::view::face::round::crown_area;
-use crate::view::geometry::{Point, Shape};
 use crate::view::node::{Badge, Countdown, Field, Node};
 use crate::view::server::{Role, Status, lease_ring};
 
@@ -46,7 +43,7 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
     let leads = status.role == Role::Leader;
     let tint = status.ballot.map_or(Tint::Nobody, Tint::Ballot);
     let badges = [
-        leads.then_some(Badge::Crown),
+        leads.then_some(Badge::Leader),
         status.is_stale().then_some(Badge::Stale),
         status.has_fault().then_some(Badge::Fault),
     ];
@@ -95,15 +92,6 @@ pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
     cluster.is_retired(id)
         && cluster.extensions().broken == Default::default()
         && Status::of(cluster, id, None).is_some_and(is_idle)
-}
-
-/// Returns the areas of the crowns that are drawn above leaders.
-pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
-    let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
-    let leaders = cluster.processes().filter(|&(id, _)| leads(id));
-    leaders
-        .map(|(id, _)| crown_area(&figures[usize::from(id.0)]))
-        .collect()
 }
 
 /// Returns the label of the button that fires a server's timer, if leaders send heartbeats.

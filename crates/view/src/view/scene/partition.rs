@@ -1,0 +1,124 @@
+//! Draws a partition. Its sign is a pair of scissors: on a straight divider if one separates the sides, and otherwise
+//! on each process, with the number of its side.
+//!
+//! The `w` and `h` of an [`Area`] are half sizes.
+
+use crate::view::area::Area;
+use crate::view::element::{Element, ORIGIN, class_if};
+use crate::view::frame::Frame;
+use crate::view::geometry::{Point, Shape, Way, length, within};
+use crate::view::wall::{Split, Wall};
+
+use super::text::line;
+
+/// A pair of scissors, 10 pixels wide and centered on the origin.
+const SCISSORS: &str =
+    "M-2-1.7L4.5 4M-2 1.7L4.5-4M-2-1.7a1.8 1.8 0 1 1 .1-.1M-2 1.7a1.8 1.8 0 1 0 .1.1";
+/// Half the height of a sign, before magnification.
+const HALF_HEIGHT: f64 = 8.0;
+/// Half the width of a sign with a number.
+const HALF_WIDTH: f64 = 16.0;
+/// The magnification of the sign on the divider.
+const DIVIDER_SCALE: f64 = 1.5;
+
+/// The sign of a partition.
+pub struct Sign {
+    pub area: Area,
+    /// The number of its side, from 1. The sign on the divider has none.
+    side: Option<usize>,
+}
+
+/// Draws the divider, if there is one.
+pub fn divider(split: &Split) -> Element {
+    let path = |Wall { start, end, .. }| Element::path(&["wall"], &format!("M{start}L{end}"));
+    Element::default().with_all(split.wall.map(path))
+}
+
+/// Places the signs. A network without a partition has none.
+pub fn signs(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sign> {
+    if split.sides.len() < 2 {
+        return Vec::new();
+    }
+    if let Some(wall) = split.wall {
+        return Vec::from_iter(on_divider(wall, figures, frame));
+    }
+    let mut signs = Vec::new();
+    for (side, members) in (1..).zip(&split.sides) {
+        signs.extend(members.iter().map(|id| Sign {
+            area: on_process(figures[usize::from(id.0)], frame),
+            side: Some(side),
+        }));
+    }
+    signs
+}
+
+/// Returns the sign on the divider, as near to an end as it can be without covering a process.
+fn on_divider(
+    Wall { start, end, .. }: Wall,
+    figures: &[(Point, Shape)],
+    frame: Frame,
+) -> Option<Sign> {
+    let half = HALF_HEIGHT * DIVIDER_SCALE;
+    let step = 2.0 * half / length(end.x - start.x, end.y - start.y);
+    let shares = (1..8).flat_map(|count| [1.0 - step * f64::from(count), step * f64::from(count)]);
+    let mut areas = shares.map(|share| Area {
+        at: Way { start, end }.at(share),
+        w: half,
+        h: half,
+    });
+    let is_free = |area: &Area| {
+        let captions = figures
+            .iter()
+            .filter_map(|&figure| frame.text_below(figure));
+        let mut taken = figures.iter().copied().map(Area::around).chain(captions);
+        area.is_inside((frame.width, frame.height)) && taken.all(|other| area.covers(&other) == 0.0)
+    };
+    areas.find(is_free).map(|area| Sign { area, side: None })
+}
+
+/// Returns the area of the sign on a process: on the lower edge of a card, or else above the shape, clear of captions.
+fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
+    let Area { at, w, h } = Area::around(figure);
+    let scale = if frame.has_captions() { 1.0 } else { 0.6 };
+    let (half_width, half_height) = (HALF_WIDTH * scale, HALF_HEIGHT * scale);
+    let is_crowd = frame.cards().is_none() && !frame.has_ring();
+    let (right, down) = if is_crowd || frame.text_below(figure).is_some() {
+        (0.8 * w, -0.9 * h - half_height / 2.0)
+    } else {
+        (0.0, h + half_height * 0.75)
+    };
+    Area {
+        at: Point {
+            x: at.x + right,
+            y: within(at.y + down, half_height, frame.height - half_height),
+        },
+        w: half_width,
+        h: half_height,
+    }
+}
+
+impl Sign {
+    /// Draws the sign. Every second side has filled signs, so that two sides differ at a glance.
+    pub fn draw(&self) -> Element {
+        let scale = self.area.h / HALF_HEIGHT;
+        let plate = Area {
+            at: ORIGIN,
+            w: self.area.w / scale,
+            h: HALF_HEIGHT,
+        };
+        let is_filled = self.side.is_some_and(|side| side.is_multiple_of(2));
+        let x = self.side.map_or(0.3, |_| -6.0);
+        let number = |side: usize| {
+            line(
+                "",
+                Point { x: 6.5, y: 4.2 },
+                Element::text(side.to_string()),
+            )
+        };
+        Element::new("g", &["parted", class_if(is_filled, "even")])
+            .placed(self.area.at, scale)
+            .with(Element::rectangle(&[], plate, HALF_HEIGHT))
+            .with(Element::path(&[], SCISSORS).placed(Point { x, y: 0.0 }, 1.0))
+            .with_all(self.side.map(number))
+    }
+}
