@@ -18,7 +18,6 @@ use paxos_playground::view::face::face;
 use paxos_playground::view::flights::{Flight, flights};
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::{Point, Shape};
-use paxos_playground::view::outlines::islands;
 use paxos_playground::view::scene::{Extent, Layout};
 use paxos_playground::view::traffic::{Label, choose};
 use paxos_playground::view::wall::Split;
@@ -298,42 +297,6 @@ fn a_ring_of_servers_never_turns_and_has_room_for_labels_on_a_desktop() {
                 if size.0 > 900.0 { &with_label } else { &cards },
                 &about(&scenario, layout.frame),
             );
-        }
-    }
-}
-
-#[test]
-fn no_outline_spans_an_acceptor_that_is_not_a_member() {
-    for (scenario, frame, figures) in layouts() {
-        let setup = &scenario.setup;
-        let acceptors: Vec<ProcessId> = setup
-            .ids()
-            .filter(|&id| setup.spec(id).roles.acceptor)
-            .collect();
-        // Each non-empty subset of the acceptors as a bit mask, or every seventh subset if there are many.
-        for set in (1_u32..1 << acceptors.len()).step_by(if acceptors.len() > 6 { 7 } else { 1 }) {
-            let members = acceptors
-                .iter()
-                .enumerate()
-                .filter(|(bit, _)| set >> bit & 1 == 1);
-            let members: Vec<ProcessId> = members.map(|(_, &id)| id).collect();
-            let islands = islands(&members, &figures);
-            assert_eq!(islands.concat().len(), members.len());
-            // An island is a group of members with one outline. The acceptors are arranged in a line, so each island
-            // must be a contiguous part of that line.
-            for island in islands {
-                let is_in = |id: &ProcessId| island.contains(&figures[usize::from(id.0)]);
-                let (first, last) = (
-                    acceptors.iter().position(is_in),
-                    acceptors.iter().rposition(is_in),
-                );
-                let between = &acceptors[first.unwrap()..=last.unwrap()];
-                assert!(
-                    between.iter().all(|id| members.contains(id)),
-                    "{set:b}: {}",
-                    about(&scenario, frame)
-                );
-            }
         }
     }
 }

@@ -2,12 +2,12 @@
 //! tests lay out runs at several sizes and inspect the elements.
 //!
 //! The stage is the drawing area. A card is the box that shows a process and its state; a process without room for a
-//! card has a caption instead. The boundary is the line that marks a partition, and a cross marks a lost message.
+//! card has a caption instead. The boundary is the straight line between the sides of a partition, and a cross marks a lost message.
 
 use std::rc::Rc;
 use std::sync::Arc;
 
-use paxos_playground::base::{ProcessId, Roles};
+use paxos_playground::base::{Amnesia, ProcessId, Roles};
 use paxos_playground::export::Film;
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{Place, Scenario, built_in};
@@ -18,7 +18,8 @@ use paxos_playground::view::element::Element;
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::Point;
 use paxos_playground::view::scene::{Extent, Focus, Item, Layer, Layout, Scene, Stage};
-use paxos_playground::view::server::caption_area;
+
+mod signs;
 
 fn run_until(id: &str, until: u64) -> Run {
     let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
@@ -54,6 +55,10 @@ fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     found.map(|(_, value)| &**value)
 }
 
+fn has_class(element: &Element, class: &str) -> bool {
+    attribute(element, "class").is_some_and(|all| all.split(' ').any(|own| own == class))
+}
+
 /// Returns all elements of one layer, except those that only the page draws.
 fn drawn(scene: &Scene, layer: Layer) -> Vec<&Element> {
     let items = scene.items.iter().filter(|item| item.layer == layer);
@@ -80,7 +85,7 @@ fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
         let timers: Vec<Element> = scene.timers.iter().map(|timer| timer.draw()).collect();
         let items = scene.items.iter().flat_map(|item| parts(&item.drawing));
         let shapes = items
-            .chain(&timers)
+            .chain(timers.iter().flat_map(parts))
             .filter(|it| !["", "g"].contains(&it.tag) && attribute(it, "d") != Some(""));
         let is_in_frame = |shape: &&Element| {
             tree.descendants().any(|node| {
@@ -91,7 +96,10 @@ fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
         };
         let (found, missing): (Vec<_>, Vec<_>) = shapes.partition(is_in_frame);
         assert!(missing.is_empty() && found.len() > 20, "{id}: {missing:?}");
-        assert_eq!(still.contains("class=\"lease\""), id == "log-lease");
+        assert_eq!(
+            still.contains("class=\"countdown lease\""),
+            id == "log-lease"
+        );
     }
 }
 
@@ -183,33 +191,16 @@ fn a_replacement_takes_the_position_of_its_predecessor_and_the_others_stay() {
 }
 
 #[test]
-fn a_server_and_its_client_are_inside_one_boundary() {
-    for server in ["A", "B", "C", "D", "E"] {
-        let mut run = run_until("live-cluster", 2_000);
-        let setup = run.scenario().setup.clone();
-        let is_inside = |id: &ProcessId| [server, "Ann"].contains(&&*setup.spec(*id).name);
-        let (inside, outside) = setup.ids().partition(is_inside);
-        run.apply(Command::Partition {
-            groups: vec![inside, outside],
-        });
-        for size in [(690.0, 620.0), (490.0, 620.0), (390.0, 300.0)] {
-            let scene = scene(&run, size);
-            let walls = drawn(&scene, Layer::Boundary);
-            let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
-            // Each `M` in the path data starts a separate line.
-            assert_eq!(data.matches('M').count(), 1, "{server} on {size:?}");
-        }
-    }
-}
-
-#[test]
 fn a_candidate_shows_who_has_promised() {
     let mut run = run_until("live-cluster", 0);
     let mut seen = Vec::new();
     while run.cursor().time < Millis(1_000) && run.step() {
-        seen.extend(texts(&scene(&run, (690.0, 620.0)), "caption"));
+        seen.extend(texts(&scene(&run, (690.0, 620.0)), "detail"));
     }
-    let promisers = |text: &String| Some(text.strip_prefix("promised: ")?.split(' ').count());
+    let promisers = |text: &String| {
+        let names = text.strip_prefix("promised: ").or(text.strip_prefix("✓ "));
+        Some(names?.split(' ').count())
+    };
     assert_eq!(seen.iter().filter_map(promisers).max(), Some(2), "{seen:?}");
 }
 
@@ -225,7 +216,7 @@ fn points(data: &str) -> Vec<Point> {
 }
 
 #[test]
-fn crosses_and_the_boundary_cover_no_caption_and_stay_on_the_stage() {
+fn crosses_cover_no_text() {
     let mut crosses = 0;
     for inside in [
         &["A"][..],
@@ -269,15 +260,6 @@ fn crosses_and_the_boundary_cover_no_caption_and_stay_on_the_stage() {
                         "{inside:?} at {time} on {size:?}"
                     );
                 }
-                let walls = drawn(&scene, Layer::Boundary);
-                let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
-                // Only a closed boundary, whose path ends in `Z`, must stay inside the stage.
-                for at in points(data).into_iter().filter(|_| data.ends_with('Z')) {
-                    assert!(
-                        Area { at, w: 3.0, h: 3.0 }.is_inside(size),
-                        "{inside:?} on {size:?}"
-                    );
-                }
             }
         }
     }
@@ -318,30 +300,18 @@ fn a_waiting_replacement_covers_no_other_server() {
         ] {
             let (layout, _) = laid_out(&run, size);
             let (new, others) = layout.placement(&[]).figures.split_last().unwrap();
-            let areas = |figure| [Area::around(figure), caption_area(&figure)];
+            let areas = |figure| {
+                Vec::from_iter(
+                    [Area::around(figure)]
+                        .into_iter()
+                        .chain(layout.frame.text_below(figure)),
+                )
+            };
             let covers = |other: &Area| areas(*new).iter().any(|it| it.covers(other) > 0.0);
             let covered = others.iter().flat_map(|it| areas(*it)).find(covers);
             assert_eq!(covered, None, "{old} on {size:?}");
         }
     }
-}
-
-#[test]
-fn the_boundary_around_a_single_server_is_closed_and_tight() {
-    let mut run = run_until("live-cluster", 2_000);
-    let (inside, outside) = run.scenario().setup.ids().partition(|id| id.0 == 0);
-    run.apply(Command::Partition {
-        groups: vec![inside, outside],
-    });
-    let (layout, scene) = laid_out(&run, (390.0, 250.0));
-    let walls = drawn(&scene, Layer::Boundary);
-    let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
-    let center = layout.placement(&[]).figures[0].0;
-    let reach = points(data)
-        .into_iter()
-        .map(|at| (at.x - center.x).abs())
-        .fold(0.0, f64::max);
-    assert!(data.ends_with('Z') && reach < 65.0, "{reach}");
 }
 
 #[test]
@@ -386,16 +356,14 @@ fn the_stage_has_one_emphasis_at_a_time() {
         let (mut run, mut emphasized) = (run_until(id, 0), 0);
         while run.cursor().time < Millis(3_000) && run.step() {
             let scene = scene(&run, (1040.0, 470.0));
-            let count = |layer, class: Option<&str>| {
+            let count = |layer, class: &str| {
                 let paths = drawn(&scene, layer)
                     .into_iter()
                     .filter(|it| it.tag == "path");
-                paths
-                    .filter(|it| class.is_none() || attribute(it, "class") == class)
-                    .count()
+                paths.filter(|it| has_class(it, class)).count()
             };
             // An emphasis is an outline around a quorum, or a line from a proposer to the vote that it adopts.
-            let emphases = count(Layer::Quorums, None) + count(Layer::Threads, Some("line"));
+            let emphases = count(Layer::Quorums, "members") + count(Layer::Threads, "line");
             // Two chosen values are one emphasis with two outlines.
             let most = 1 + usize::from(scene.is_split);
             assert!(emphases <= most, "{id} at {}", run.cursor().time);
@@ -416,6 +384,13 @@ fn a_crashed_card_says_down() {
     };
     assert!(!says_down(&run_until("one-boss", 10)));
     assert!(says_down(&run_until("one-boss", 100)));
+    let mut run = run_until("live-cluster", 100);
+    assert!(!says_down(&run));
+    run.apply(Command::Crash {
+        process: ProcessId(0),
+        amnesia: Amnesia::NONE,
+    });
+    assert!(says_down(&run));
 }
 
 #[test]
@@ -438,21 +413,6 @@ fn switching_manual_delivery_brings_back_no_cross() {
     assert_eq!(crosses(&run), 1);
     run.apply(Command::Release { message: None });
     assert_eq!(crosses(&run), 0);
-}
-
-#[test]
-fn both_quorums_of_two_chosen_values_are_outlined_and_named() {
-    let run = run_until("why-promise", 60_000);
-    for size in [(920.0, 660.0), (680.0, 410.0), (390.0, 450.0)] {
-        let scene = scene(&run, size);
-        let outlines = drawn(&scene, Layer::Quorums);
-        assert_eq!(outlines.iter().filter(|it| it.tag == "path").count(), 2);
-        let tags: String = drawn(&scene, Layer::Tags)
-            .iter()
-            .map(|it| &*it.text)
-            .collect();
-        assert_eq!(tags, "World is chosen Hello is chosen too ", "{size:?}");
-    }
 }
 
 #[test]

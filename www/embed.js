@@ -57,30 +57,8 @@
     return Math.ceil(stage + legend + story + 59 + tools);
   }
 
-  /** Whether what is behind an element is dark. */
-  function isDark(element) {
-    const dot = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
-    /** From 0 to 255, or undefined for a color that is mostly transparent. */
-    const brightness = color => {
-      if (!dot) return undefined;
-      dot.clearRect(0, 0, 1, 1);
-      dot.fillStyle = color;
-      dot.fillRect(0, 0, 1, 1);
-      const [red, green, blue, alpha] = dot.getImageData(0, 0, 1, 1).data;
-      return alpha > 127 ? red * 0.299 + green * 0.587 + blue * 0.114 : undefined;
-    };
-    // Light text gives away a dark image, gradient or layer, which is not the background color of any ancestor.
-    if (brightness(getComputedStyle(element).color) > 190) return true;
-    for (let one = element; one; one = one.assignedSlot ?? one.parentElement ?? one.getRootNode().host) {
-      const background = brightness(getComputedStyle(one).backgroundColor);
-      if (background !== undefined) return background < 128;
-    }
-    // Nothing but the canvas: dark if the page says that it can be, and the reader wants it.
-    const { colorScheme } = getComputedStyle(document.documentElement);
-    const schemes = colorScheme === 'normal' ? document.querySelector('meta[name=color-scheme]')?.getAttribute('content') ?? '' : colorScheme;
-    const dark = schemes.includes('dark');
-    return dark && (!schemes.includes('light') || matchMedia('(prefers-color-scheme: dark)').matches);
-  }
+  /** The figures' theme detector. script/site/catalogs.mjs fills it in. */
+  const themeOf = ['%THEME%'];
 
   /** Returns whether a highlighter has added this element to a block: a button, a toolbar or line numbers. */
   function isDecoration(element, style, around) {
@@ -559,6 +537,11 @@
       return (own ?? marked?.lang ?? '').toLowerCase().replace('_', '-');
     }
 
+    /** Whether it has taken the place of a figure's picture, whose frame, title and legend stay around it. */
+    #isInFigure() {
+      return this.hasAttribute('data-in-figure');
+    }
+
     #asks() {
       return (this.getAttribute('predict') ?? 'false') !== 'false';
     }
@@ -605,7 +588,7 @@
     #paint() {
       if (!this.#frame) return;
       const wanted = this.getAttribute('theme') ?? 'auto';
-      const theme = wanted !== 'auto' ? wanted : isDark(this) ? 'dark' : 'light';
+      const theme = wanted !== 'auto' ? wanted : themeOf(this).isDark ? 'dark' : 'light';
       if (theme === this.#theme) return;
       this.#theme = theme;
       // A frame of another scheme than its page would not be transparent.
@@ -617,8 +600,9 @@
       const width = this.clientWidth;
       if (!this.#frame || !width) return;
       const asked = [this.getAttribute('controls'), this.#compares(), this.#asks(), this.hasAttribute('scenario')];
+      const least = this.#isInFigure() ? room(this) : guess(width, ...asked);
       const height = this.#refused ? 160
-        : this.#hasCode() ? (asked[0] === 'full' ? 860 : width <= 600 ? 800 : 680) : Math.max(guess(width, ...asked), this.#told);
+        : this.#hasCode() ? (asked[0] === 'full' ? 860 : width <= 600 ? 800 : 680) : Math.max(least, this.#told);
       const scale = Math.max(SMALLEST, Math.min(1, room(this) / height));
       this.#place.style.height = `${height * scale}px`;
       Object.assign(this.#frame.style, {
@@ -695,7 +679,7 @@
         if (call.message) call.sent = false;
         else this.#calls.delete(id);
       }
-      this.#send({ do: 'hello', visible: this.#visible });
+      this.#send({ do: 'hello', visible: this.#visible, inFigure: this.#isInFigure() });
       this.#send({ do: 'theme', theme: this.#theme });
       const inside = this.#content.text;
       if (inside === null) return;

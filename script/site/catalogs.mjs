@@ -1,5 +1,6 @@
 // @ts-check
-// Gives the compiled catalogs to the JavaScript module, to Node.js, and to embed.js. script/site/node.mjs imports this.
+// Gives the compiled catalogs to the JavaScript module, to Node.js, and to embed.js, which also gets the figures' theme
+// detector. script/site/node.mjs imports this.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -40,3 +41,7 @@ const translations = [...tags].reverse().flatMap(tag => {
   return messages.map(text => [tag.toLowerCase(), text, t(text)]).filter(([, text, own]) => own !== text);
 });
 fill('embed.js', /\[["']%TRANSLATIONS%["']\]/, JSON.stringify(translations));
+
+// embed.js also runs as a classic script, so it cannot import.
+const theme = readFileSync(new URL('../../crates/view/src/export/figure/theme.js', import.meta.url), 'utf8');
+fill('embed.js', /\[["']%THEME%["']\]/, `(() => {\n${theme.replace('export function', 'return function')}})()`);

@@ -1,5 +1,5 @@
 //! Describes the servers and clients of a program that takes commands (it defines `request`), for drawing. They are
-//! drawn as small figures arranged in a ring, and labeled with the result of the program's optional `status()`
+//! drawn as cards or small figures in a ring, and labeled with the result of the program's optional `status()`
 //! function.
 
 use paxos_sim::base::{Phrase, ProcessId, phrase};
@@ -77,6 +77,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
         phrase![title.trim_end().to_owned()],
         phrase![status.role.clone()],
     ];
+    let term = (!status.term.is_empty()).then(|| (tint, vec![value(&status.term)]));
     let fault = is_stale.then(|| vec![phrase!["no\u{a0}quorum"]]);
     let badges = [
         leads.then_some(Badge::Leader),
@@ -88,6 +89,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
             .find(|it| *it == status.role),
         // The circle around the name has the term's color. It is filled only for a leader.
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
+        term: Some(Field::new("term", term)),
         badges: badges.into_iter().flatten().collect(),
         ..with_lines([title].into_iter().chain(fault))
     }

@@ -157,7 +157,12 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     .await;
     drag_between(page, pointer, acceptors).await;
     gestures.set(gestures.get() + 1);
-    wait_for_js(page, "there is a wall", "document.querySelector('.wall')").await;
+    wait_for_js(
+        page,
+        "the partition has its sign",
+        "document.querySelector('.parted')",
+    )
+    .await;
     press("Heal").await;
     press_repeatedly(page, ">", 6).await;
     page.wait_until("a value is chosen", async |page| {

@@ -43,7 +43,7 @@ fn leader_is_crashed_from_the_front_page_and_another_takes_over() {
         page.click_button(&format!("Crash {old}")).await;
         page.wait_until("the process is down", async |page| !page.is_up(&old).await)
             .await;
-        let timers = "return document.querySelectorAll('.timers circle').length";
+        let timers = "return document.querySelectorAll('.timers .countdown').length";
         assert_eq!(page.eval::<usize>(timers).await, 4);
         // The key ">" speeds playback up.
         for _ in 0..3 {

@@ -74,8 +74,8 @@ fn an_embed_draws_the_lease_and_marks_a_stale_read() {
             page.enter_embed(0).await;
         };
         seek(700).await;
-        let arcs = "document.querySelectorAll('.timers .lease').length === 1 && document.querySelectorAll('.timers .grant').length === 2";
-        wait_for_js(&page, "A holds the lease that B and C granted", arcs).await;
+        let bars = "document.querySelectorAll('.timers .lease').length === 1 && document.querySelectorAll('.timers .grant').length === 2";
+        wait_for_js(&page, "A holds the lease that B and C granted", bars).await;
         seek(1_620).await;
         wait_for_js(
             &page,
@@ -87,16 +87,14 @@ fn an_embed_draws_the_lease_and_marks_a_stale_read() {
 }
 
 #[test]
-fn partition_boundary_around_a_server_and_its_client_is_not_filled() {
+fn sides_that_no_line_separates_are_numbered() {
     browser_test(async |page| {
         page.open("?scenario=live-cluster&speed=8").await;
         page.click_button("Partition").await;
         for name in ["A", "Ann", "Split"] {
             page.click_button(name).await;
         }
-        let is_closed = "document.querySelector('.wall')?.getAttribute('d').endsWith('Z') === true";
-        wait_for_js(&page, "the boundary is closed", is_closed).await;
-        let fill = "return getComputedStyle(document.querySelector('.wall')).fill";
-        assert_eq!(page.eval::<String>(fill).await, "none");
+        let is_numbered = "[...document.querySelectorAll('.parted text')].map(it => it.textContent).join('') === '112222'";
+        wait_for_js(&page, "each process shows its side", is_numbered).await;
     });
 }

@@ -106,7 +106,7 @@ fn drawn_line_partitions_the_cluster_and_heal_rejoins_it() {
         };
         page.drag(Pointer::Mouse, from, to).await;
         page.wait_until("the partition is drawn", async |page| {
-            page.eval::<bool>("return document.querySelectorAll('.islands path').length === 2")
+            page.eval::<bool>("return document.querySelectorAll('.islands path').length === 1")
                 .await
         })
         .await;

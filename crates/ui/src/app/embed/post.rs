@@ -5,7 +5,7 @@
 //!
 //! | to the embed | meaning |
 //! |---|---|
-//! | `do: "hello"`, `visible` | the greeting |
+//! | `do: "hello"`, `visible`, `inFigure` | the greeting; `inFigure` says that a figure draws the frame and the legend |
 //! | `do: "visible"`, `visible` | whether the embed is visible; a hidden one does not play |
 //! | `do`, `id`, and arguments | a command; the answer is `reply: id` with `value` or `error` |
 //!
@@ -355,6 +355,9 @@ impl Host {
                 self.origin.replace(Some(origin));
                 // From now on the host page sizes the frame as the embed requests.
                 let _ = root().map(|root| root.set_attribute("data-sized", ""));
+                if get(&data, "inFigure").is_truthy() {
+                    let _ = root().map(|root| root.set_attribute("data-in-figure", ""));
+                }
                 self.set_visible(&data);
                 // Dispatch an empty announcement, only to trigger the rendering that sends the first report.
                 return self

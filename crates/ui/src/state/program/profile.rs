@@ -56,7 +56,7 @@ pub const CLIENTS: Profile = Profile {
     // Each symbol has a CSS class, and a circle also a radius.
     legend: |_| {
         vec![
-            (Symbol::Countdown("asks"), "next timer"),
+            (Symbol::Countdown("timer"), "next timer"),
             (Symbol::Circle("answers", 3), "heartbeat"),
         ]
     },

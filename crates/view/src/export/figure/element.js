@@ -3,7 +3,8 @@
 
 import { Player } from './player.js';
 import { drawStage } from './stage.js';
-import { fillPage, followListing, roomFor, themeOf } from './surroundings.js';
+import { fillPage, followListing, roomFor } from './surroundings.js';
+import { themeOf } from './theme.js';
 
 /** The text of figure.css, which `Figure::controller` inserts. */
 const STYLE = '%STYLE%';
@@ -20,8 +21,8 @@ const MARKUP = `<div class='box'><section>
     <span class='rail'><span class='ticks'></span><input type='range' value='0' aria-label='Position'></span>
     <span class='count'></span>
     <button class='try' hidden>Try it</button><slot name='link'></slot>
-  </div></section>
-  <div class='live'><p class='hint'>Select a process to crash it.<button class='leave'>Back to the figure</button></p></div>
+  </div><div class='live'></div></section>
+  <p class='hint'>Select a process to crash it.<button class='leave'>Back to the figure</button></p>
   <i class='probe'></i></div>`;
 /** The controls with a text, and those with only an accessible name. labels.rs lists all English texts. */
 const TEXTS = {
@@ -222,8 +223,10 @@ class PaxosFigure extends HTMLElement {
     const live = document.createElement('paxos-playground');
     live.setAttribute('base', base);
     live.lang = this.lang || 'en';
-    // The player scales down to the figure's height. On a slide, that has to include the row below it.
-    live.style.setProperty('max-height', `${this.#find('section').offsetHeight - (roomFor(this) ? 50 : 0)}px`);
+    // The player fills the figure below its header. On a slide, that has to include the row below it.
+    const height = this.#find('section').clientHeight - this.#find('header').offsetHeight - (roomFor(this) ? 50 : 0);
+    live.style.setProperty('max-height', `${height}px`);
+    live.toggleAttribute('data-in-figure', true);
     const { scenario = '' } = drawing;
     if (!scenario.startsWith('{')) live.setAttribute('scenario', scenario);
     else live.append(Object.assign(document.createElement('script'), { type: 'application/json', text: scenario }));

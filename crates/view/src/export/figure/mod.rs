@@ -107,6 +107,7 @@ impl Figure {
             include_str!("stage.js"),
             include_str!("player.js"),
             include_str!("surroundings.js"),
+            include_str!("theme.js"),
             include_str!("element.js"),
         ];
         let style = format!("`{}`", compact(include_str!("figure.css")));

@@ -2,44 +2,6 @@
 // Reads what a figure needs to know about the page around it.
 
 /**
- * Returns the red, green, blue and alpha of a CSS color in any notation.
- * @param {string} color
- */
-function channels(color) {
-  // A canvas costs several megabytes.
-  const [red, green, blue, alpha = 1] = color.match(/[\d.]+/g)?.map(Number) ?? [];
-  if (color.startsWith('rgb')) return [red, green, blue, alpha * 255];
-  const canvas = Object.assign(document.createElement('canvas'), { width: 1, height: 1 });
-  const probe = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', { willReadFrequently: true }));
-  probe.fillStyle = color;
-  probe.fillRect(0, 0, 1, 1);
-  return probe.getImageData(0, 0, 1, 1).data;
-}
-
-/** @param {string} color */
-function isLight(color) {
-  const [red, green, blue] = channels(color);
-  return red * 0.3 + green * 0.6 + blue * 0.1 > 135;
-}
-
-/**
- * A page with light text is dark, whatever the system prefers. `paper` is the color behind the element. A dark page
- * that colors only its paragraphs leaves the element with dark text, so that it needs an `ink` of its own.
- * @param {Element} element
- */
-export function themeOf(element) {
-  const hasLightText = isLight(getComputedStyle(element).color);
-  /** @type {any} */
-  let around = element;
-  for (; around; around = around.assignedSlot ?? around.parentElement ?? around.getRootNode().host) {
-    const paper = getComputedStyle(around).backgroundColor;
-    const isDark = hasLightText || !isLight(paper);
-    if (channels(paper)[3] > 250) return { isDark, paper, ink: isDark && !hasLightText ? '#e8e6df' : '' };
-  }
-  return { isDark: hasLightText, paper: 'Canvas', ink: '' };
-}
-
-/**
  * Returns the height that an element may take: its `max-height`, or what its slide in reveal.js or Marp has left.
  * @param {HTMLElement} element
  */

@@ -27,16 +27,16 @@ use crate::view::style::Style;
 use super::footer::{self, LEGEND_HEIGHT, STATUS_HEIGHT};
 use super::table::{self, Grid};
 
-/// The step in which the ring that shows a timer's remaining time shrinks, in percent. It is coarse, because each step
+/// The step in which the bar that shows a timer's remaining time shrinks, in percent. It is coarse, because each step
 /// adds another SVG fragment to the animation.
-const RING_STEP: f64 = 25.0;
+const TIMER_STEP: f64 = 25.0;
 
 /// The kind of a part of the picture, in painting order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
     /// An item of the stage's drawing (the *scene*), with its layer and index.
     Item(Layer, u16),
-    /// The ring of a timer.
+    /// The bar of a timer.
     Timer,
     /// The background of a table's column.
     Background,
@@ -275,7 +275,7 @@ impl<'a, P: Described> Stage<'a, P> {
                 .insert(part, (item.drawing.clone(), drawn));
         }
         for timer in &scene.timers {
-            let dashes = timer.dashes(cluster.now().0 as f64, RING_STEP);
+            let dashes = timer.dashes(cluster.now().0 as f64, TIMER_STEP);
             parts.push((
                 Part::Timer,
                 markup(&timer.draw().set("stroke-dasharray", dashes)),

@@ -39,15 +39,15 @@ pub const STYLE: &str = concat!(table!(light), "\
 .asks{fill:none;stroke:#8d8f95;stroke-width:1.5}.answers{fill:#8d8f95}
 .learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
 .name-badge rect{fill:currentColor}.name-badge .who{fill:#fff}.down .name-badge rect{opacity:.2}
-.server .disc,.heartbeat .heading,.grant .heading{display:none}.leader .ring{fill:currentColor}.leader .who{fill:#fff}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
+.server .disc,.heartbeat .heading,.grant .heading{display:none}.leads .ring{fill:currentColor}.leads .disc~.who{fill:#fff}.fault{fill:#a4262c}.client .outline{stroke-width:1}.crown{fill:#d9a520}.stale .crown{fill:#8d8f95}
 .process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot{opacity:.1}.down .vote{opacity:.4}
-.timeout,circle.grant,.lease{fill:none;stroke:#8d8f95;stroke-width:3}circle.grant{stroke:#1b6e4b}.lease{stroke:#fff}
+.timeout,.timer{color:#8d8f95}.countdown{fill:currentColor}.countdown path,.timer{stroke:currentColor;stroke-linecap:round}.timer{stroke-width:4}.lease{color:#1b6e4b;fill:currentColor}
 .links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-width:1.5;stroke-dasharray:.1 6;stroke-linecap:round;opacity:.5}
 .bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#a4262c;stroke-width:2;stroke-dasharray:9 6;stroke-linecap:round}
 .parted,.rival{color:#a4262c}.parted rect{fill:#fff;stroke:currentColor}.parted path{fill:none;stroke:currentColor;stroke-width:1.1}.parted text{font-size:12px;font-weight:650}
 .parted text,.parted.even rect{fill:currentColor}.even text{fill:#fff}.even path{stroke:#fff}
-.chosen{color:#d9a520}.quorum path{fill:none;stroke:currentColor;stroke-width:3}.quorum .glow{stroke-width:11;opacity:.13}
-.tag .plate,.seal circle{stroke:currentColor;stroke-width:1.5}.tag text{font-size:12px;font-weight:550}.tag path,.seal path{fill:currentColor;stroke:currentColor;stroke-width:1.8}.chosen path{color:#855c00}
+.chosen{color:#d9a520}.quorum path{fill:none;stroke:currentColor;stroke-width:2.5}.quorum .glow{stroke-width:11;opacity:.13}
+.tag .plate,.seal circle{stroke:currentColor;stroke-width:1.5}.tag text{font-size:12px}.tag path,.seal path{fill:currentColor;stroke:currentColor;stroke-width:1.8}.chosen path{color:#855c00}
 .tag.chosen .plate,.chosen circle,.threads rect{fill:#fff3cf}.threads rect{stroke:#d9a520;stroke-width:2}
 .tag.rival .plate,.rival circle,.split .learned .lone,.down-label rect{fill:#fdeceb;stroke:#a4262c}
 .line{stroke:#d9a520;stroke-width:3}.end{fill:#d9a520}
@@ -60,9 +60,9 @@ pub const STYLE: &str = concat!(table!(light), "\
 
 /// The rules that the dark theme overrides.
 pub const DARK: &str = concat!(table!(dark), "\
-.outline,.ring,.body,.leader .who,.name-badge .who,.filled text,.parted rect,.even text{fill:#262c37}
+.outline,.ring,.body,.leads .disc~.who,.name-badge .who,.filled text,.parted rect,.even text{fill:#262c37}
 .detailed .outline,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}
-.learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}circle.grant{stroke:#6fd0a3}.lease{stroke:#262c37}
+.learned .lone,.learned .outline.ring{fill:#14301f;stroke:#6fd0a3}.lease{color:#6fd0a3}.fault{fill:#ff9a94}
 .process.down .outline,.process.down .ring{fill:#090b0e}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#a2aab8}
 .severed,.bars,.ghost-of,.wall{stroke:#ff9a94}.parted,.rival{color:#ff9a94}.chosen path{color:#f0c04a}.even path{stroke:#262c37}
 .tag.chosen .plate,.chosen circle,.threads rect{fill:#3a2e10}

@@ -18,8 +18,6 @@ pub(crate) const ACCEPTOR_X: [f64; 3] = [0.66, 0.83, 0.23];
 /// More acceptors than this get one-line cards in a blog's column. Those are wider, so they stand at `MANY_X`.
 const MANY: usize = 5;
 const MANY_X: f64 = 0.61;
-/// How far the ends of the acceptors' arc bend toward the proposers.
-const BEND: f64 = 28.0;
 /// The factor by which a ring of servers is widened, to leave room for labels between their cards.
 const RING_STRETCH: f64 = 1.55;
 /// The acceptors' positions in the files of the first lessons. They differ from the default, but cannot change because
@@ -66,8 +64,8 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
             .any(|(id, places)| scenario.id == *id && places.contains(&(place.x, place.y)))
 }
 
-/// Returns where unmoved processes are shown: up to nine acceptors evenly spaced on a vertical arc that bulges to the
-/// right, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors
+/// Returns where unmoved processes are shown: up to nine acceptors evenly spaced in a
+/// column, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors
 /// move toward the empty side.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
@@ -104,13 +102,13 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
     for (index, (_, place)) in acceptors.enumerate() {
-        // `share` runs from -1 at the top to 1 at the bottom. Its square bends the ends of the arc to the left.
+        // `share` runs from -1 at the top to 1 at the bottom.
         let share = match count {
             1 => 0.0,
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,
         };
         *place = Place {
-            x: PLANE_WIDTH * x - BEND * share * share,
+            x: PLANE_WIDTH * x,
             y: PLANE_HEIGHT / 2.0 + 230.0 * share,
         };
     }

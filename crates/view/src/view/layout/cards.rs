@@ -94,6 +94,8 @@ impl ExtraRows {
 pub const MOST: usize = 16;
 /// The margin between a card and the edge of the stage.
 const GAP: f64 = 8.0;
+/// The least such margin, wherever a card is dragged. It holds the rings of two quorums.
+pub(crate) const MIN_MARGIN: f64 = 7.0;
 /// The width in pixels below which a stage uses the layout for phones.
 pub const NARROW: f64 = 640.0;
 /// The width below which three cards and their messages do not fit side by side.
@@ -126,8 +128,6 @@ const GAP_SHARES: [f64; 5] = [1.0, 0.85, 0.67, 0.4, 0.0];
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a canvas narrower than this, all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
-/// On a stage narrower than this, five acceptors stand closer to its sides.
-const NARROW_PHONE: f64 = 375.0;
 /// The height of the caption below a learner.
 const CAPTION_HEIGHT: f64 = 22.0;
 
@@ -139,7 +139,7 @@ impl Form {
             Form::Compact => (156.0, 58.0, 26.0),
             Form::Small => (118.0, 73.0, 26.0),
             Form::Flat => (234.0, 32.0, 26.0),
-            Form::Tall => (66.0, 90.0, 33.0),
+            Form::Tall => (63.0, 90.0, 33.0),
         }
     }
 
@@ -199,7 +199,7 @@ impl Form {
         match self {
             Form::Wide | Form::Compact => 8.0,
             Form::Small | Form::Flat => 4.0,
-            Form::Tall => 2.0,
+            Form::Tall => 5.0,
         }
     }
 
@@ -272,18 +272,6 @@ impl Cards {
         })
     }
 
-    /// Returns the area of the "down" label on the top edge of a crashed process.
-    pub(crate) fn down_label(&self, (at, shape): (Point, Shape)) -> Area {
-        let (w, h) = (22.0 * self.scale, 8.0 * self.scale);
-        // On a tall card the label is above the name, which it must not cover.
-        let lift = if self.form == Form::Tall { 0.75 } else { 0.25 };
-        let at = Point {
-            x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
-            y: at.y - shape.half_height() - h * lift,
-        };
-        Area { at, w, h }
-    }
-
     /// Returns how far a process and its caption extend from its center: sideways, up and down.
     fn extent(&self, roles: Roles, extra: ExtraRows) -> (f64, f64, f64) {
         let shape = self.shape_with(roles, extra);
@@ -348,7 +336,7 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
             margin(72.0 * scale, 0.09, height),
         ),
         false => {
-            let need = within(width / 9.0, 74.0, 104.0) * scale;
+            let need = within(width / 9.0, 74.0, 116.0) * scale;
             (
                 margin(need, 0.09, width),
                 margin(within(height / 8.0, 24.0, 66.0 * scale), 0.115, height),
@@ -441,7 +429,6 @@ fn best_fitting(
 /// Returns the margins that keep all processes on the stage, with `margin` above and below their cards.
 fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes, margin: f64) -> Edge {
     let mut edge: Edge = [0.0; 4];
-    let acceptors = nodes.iter().filter(|(roles, _)| roles.acceptor).count();
     for &(roles, at) in nodes {
         let (side, up, down) = cards.extent(roles, extra);
         // A process that is away from the edge needs less margin.
@@ -456,10 +443,8 @@ fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes, margin
         let side = side
             + if roles.acceptor && !is_upright((width, height)) {
                 2.0 * GAP
-            } else if roles == Roles::PROPOSER || acceptors < 5 {
-                GAP
             } else {
-                within(width - NARROW_PHONE, GAP / 2.0, GAP)
+                GAP
             };
         let needs = [
             up + vertical - at.y * inner.1,

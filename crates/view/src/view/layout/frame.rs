@@ -2,19 +2,19 @@
 //! the cluster. It also handles zooming and panning, and decides how large processes are.
 //!
 //! Processes are drawn in one of three ways: as *cards* (boxes that list their state) if there are few, as a *crowd* of
-//! small shapes if cards do not fit, or as a *ring* of circles for Multi-Paxos.
+//! small shapes if cards do not fit, or in a *ring* of cards or circles for Multi-Paxos.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
 use crate::view::area::Area;
 use crate::view::arrange::{ACCEPTOR_X, in_bow};
 use crate::view::cards::{
-    Cards, Edge, ExtraRows, Form, MOST, NARROW, are_servers, cards_with, inside, is_upright,
-    on_canvas, parts,
+    Cards, Edge, ExtraRows, Form, MIN_MARGIN, MOST, NARROW, are_servers, cards_with, inside,
+    is_upright, on_canvas, parts,
 };
 use crate::view::face::round::caption_area;
 use crate::view::geometry::{Point, Shape, within};
-use crate::view::ring::{self, Ring, in_ring};
+use crate::view::ring::{self, Ring};
 
 /// The highest zoom factor.
 pub const CLOSEST: f64 = 8.0;
@@ -245,28 +245,6 @@ impl Frame {
         }
     }
 
-    /// Lays out the stage for the servers and clients of a replicated log. It spans the whole plane.
-    pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
-        let (mut edge, largest) = ring::room(self.height);
-        // If the stage is taller than wide, enlarge the top and bottom margins, so that the ring is not stretched
-        // vertically.
-        let [top, right, bottom, left] = edge;
-        let spare = (self.height - top - bottom - (self.width - left - right)).max(0.0);
-        (edge[0], edge[2]) = (top + spare / 2.0, bottom + spare / 2.0);
-        let frame = Self {
-            edge,
-            ring: Some(Ring::of(&[], largest)),
-            processes: processes.len(),
-            ..self
-        };
-        let node = |(spec, place): (&ProcessSpec, Place)| (spec.roles, frame.point(place));
-        let nodes: Vec<_> = processes.iter().zip(in_ring(processes)).map(node).collect();
-        Self {
-            ring: Some(Ring::of(&nodes, largest)),
-            ..frame
-        }
-    }
-
     /// Returns whether the stage was laid out for a replicated log, by [`Frame::for_log`].
     pub fn is_log(&self) -> bool {
         self.has_ring()
@@ -381,13 +359,32 @@ impl Frame {
         self.cards()?.caption(figure)
     }
 
-    /// Returns the area of the caption below a learner's diamond, or below a process in a ring.
+    /// Returns the area of the caption below a learner's diamond, or below a process in a ring that has no card.
     #[doc(hidden)]
     pub fn text_below(&self, figure: (Point, Shape)) -> Option<Area> {
         if self.has_ring() {
-            return Some(caption_area(&figure));
+            let is_card = self
+                .server_card()
+                .is_some_and(|card| card.shape() == figure.1);
+            return (!is_card).then(|| caption_area(&figure));
         }
         self.caption(figure)
+    }
+
+    /// Returns the area of the "down" label on the top edge of a crashed process, if it has a card or a diamond.
+    pub(crate) fn down_label(&self, figure: (Point, Shape)) -> Option<Area> {
+        let server = self.server_card().filter(|card| card.shape() == figure.1);
+        let scale = self.cards().map(|cards| cards.scale);
+        let scale = scale.or(server.map(|card| card.scale))?;
+        let ((at, shape), w, h) = (figure, 22.0 * scale, 8.0 * scale);
+        // On a tall card the label is above the name, which it must not cover.
+        let is_tall = self.cards.is_some_and(|cards| cards.form == Form::Tall);
+        let lift = if is_tall { 0.75 } else { 0.25 };
+        let at = Point {
+            x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
+            y: at.y - shape.half_height() - h * lift,
+        };
+        Some(Area { at, w, h })
     }
 
     /// Returns whether there is room for captions below the shapes.
@@ -452,10 +449,10 @@ impl Frame {
             caption.map_or(shape.half_width(), |caption| caption.w),
             shape.half_height(),
         );
-        let below = caption.map_or(3.0, |caption| 2.0 * caption.h);
+        let below = caption.map_or(MIN_MARGIN, |caption| 2.0 * caption.h);
         Point {
-            x: within(at.x, w + 3.0, self.width - w - 3.0),
-            y: within(at.y, h + 3.0, self.height - h - below),
+            x: within(at.x, w + MIN_MARGIN, self.width - w - MIN_MARGIN),
+            y: within(at.y, h + MIN_MARGIN, self.height - h - below),
         }
     }
 
@@ -501,6 +498,7 @@ impl Frame {
             return Ring {
                 server: size,
                 client,
+                card: self.server_card(),
             }
             .shape(roles);
         }
@@ -512,5 +510,6 @@ impl Frame {
     }
 }
 
+mod servers;
 #[cfg(test)]
 mod tests;

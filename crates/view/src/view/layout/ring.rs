@@ -7,10 +7,11 @@ use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, sine, tidy};
 use crate::simulation::{ProcessSpec, Roles};
 
 use crate::view::cards::Edge;
+use crate::view::face::server::ServerCard;
 use crate::view::geometry::{Point, Shape, within};
 
 /// The margins of the stage, and the largest server size for which they suffice. The margins hold the crown that marks
-/// the leader, the rings that show timers, and the captions.
+/// the leader, the bars that show timers, and the captions.
 const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
 /// Like `ROOMY`, for a stage that is less than `COMPACT_HEIGHT` pixels tall, as when two runs are compared.
 const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
@@ -36,6 +37,8 @@ pub(crate) fn room(height: f64) -> (Edge, f64) {
 pub(crate) struct Ring {
     pub(crate) server: f64,
     pub(crate) client: f64,
+    /// The form of the servers' cards. Without room for cards, servers are circles.
+    pub(crate) card: Option<ServerCard>,
 }
 
 impl Ring {
@@ -74,15 +77,41 @@ impl Ring {
         Self {
             server,
             client: within(size(true, CLIENT_SIZE).min(beside), 0.5, 1.0),
+            card: None,
         }
     }
 
     pub(crate) fn shape(self, roles: Roles) -> Shape {
-        match roles.client {
-            true => Shape::Box(32.0 * self.client, (15.0 * self.client).max(10.0)),
-            false => Shape::Circle(26.0 * self.server),
+        if roles.client {
+            return Shape::Box(32.0 * self.client, (15.0 * self.client).max(10.0));
         }
+        let circle = Shape::Circle(26.0 * self.server);
+        self.card.map_or(circle, ServerCard::shape)
     }
+}
+
+/// Returns the cards to try on a stage of this size, largest first, each with the margins that it needs and the gap
+/// that it leaves for messages.
+pub(crate) fn card_choices(
+    (width, height): (f64, f64),
+    has_lease: bool,
+) -> [(ServerCard, Edge, f64); 3] {
+    let magnified = within((width / 640.0).min(height / 480.0), 1.0, 1.25);
+    [
+        (false, magnified, 60.0),
+        (false, 1.0, 44.0),
+        (true, 1.0, 14.0),
+    ]
+    .map(|(is_small, scale, gap)| {
+        let card = ServerCard {
+            is_small,
+            has_lease,
+            scale,
+        };
+        let across = card.shape().half_width() + within(width / 40.0, 8.0, 24.0);
+        let down = card.shape().half_height() + within(height / 16.0, 12.0, 36.0);
+        (card, [down, across, down, across], gap)
+    })
 }
 
 /// Returns the default positions of these processes, which together span the whole plane.

@@ -85,12 +85,24 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
 }
 
 /// Returns the frame `size` with the margins and the server size for a ring. The more seats the ring has, the smaller
-/// each server is drawn.
-pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
-    match cluster.membership() {
-        Some(_) => size.for_log(&seats(scenario, cluster).1),
-        None => size.for_log(&scenario.setup.processes),
-    }
+/// each server is drawn. `places` has the position of each process.
+pub fn ring_frame<P: Described>(
+    size: Frame,
+    scenario: &Scenario,
+    cluster: &Cluster<P>,
+    places: &[Place],
+) -> Frame {
+    let setup = &scenario.setup;
+    let seats = match cluster.membership() {
+        Some(_) => &seats(scenario, cluster).1,
+        None => &setup.processes,
+    };
+    let waiting = waiting(scenario, cluster);
+    let ids = cluster.processes().map(|(id, _)| id);
+    let seated = ids.filter(|id| !waiting.contains(id) && !P::has_left(cluster, *id));
+    let actual = Vec::from_iter(seated.map(|id| (cluster.roles(id), places[usize::from(id.0)])));
+    size.for_log(seats)
+        .with_server_cards(seats, &actual, setup.extensions.lease.is_some())
 }
 
 /// Returns the replacements whose seat is still taken, except those that the user has moved.

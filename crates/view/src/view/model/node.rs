@@ -17,6 +17,8 @@ pub struct Node {
     /// The colors of the circle around its name: those of its outer ring and of the disc inside. For an acceptor they
     /// show the promise and the vote.
     pub emblem: Option<(Tint, Tint)>,
+    /// The ballot or term of a server in a ring. If it is set, the last `activity` is the role alone.
+    pub term: Option<Field>,
     /// Its state, as named fields.
     pub fields: Vec<Field>,
     /// The number of promises or votes that it has, and the number that it needs.
@@ -88,13 +90,20 @@ pub enum Badge {
     Fault,
 }
 
-/// A deadline, drawn as a ring that shrinks as time runs out.
+/// A deadline, drawn as a bar that shrinks as time runs out.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Countdown {
     /// Its CSS class: `timeout`, `lease` or `grant`.
     pub kind: &'static str,
     /// The time at which it expires, in virtual milliseconds.
     pub due: f64,
-    /// The duration that a full ring stands for, in virtual milliseconds.
+    /// The duration that a full bar stands for, in virtual milliseconds.
     pub full: f64,
+}
+
+impl Countdown {
+    /// Returns whether it is a lease or a grant, rather than a timeout.
+    pub(crate) fn is_lease(self) -> bool {
+        self.kind != "timeout"
+    }
 }

@@ -96,7 +96,7 @@ pub enum Bound {
 /// A symbol in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {
-    /// The ring of a countdown, with its CSS class.
+    /// The bar of a countdown, with its CSS class.
     Countdown(&'static str),
     /// A circle, with its CSS class and radius.
     Circle(&'static str, u8),
@@ -112,7 +112,7 @@ impl Symbol {
     /// Draws the symbol in a box of 18 by 14 pixels. The class `asks` is hollow, and `answers` is filled.
     pub fn draw(self) -> Element {
         match self {
-            Self::Countdown(class) => Element::path(&[class], "M11 2a5 5 0 1 1 -5 5"),
+            Self::Countdown(class) => Element::path(&[class], "M2 7h14"),
             Self::Circle(class, radius) => {
                 Element::circle(&[class], Point { x: 12.0, y: 7.0 }, radius.into())
             }

@@ -70,9 +70,7 @@ impl<'a> Floor<'a> {
             frame.text_below(*figure)
         };
         let down = cluster.processes().filter(|(_, process)| !process.up);
-        let down = down.filter_map(|(id, _)| {
-            Some(frame.cards()?.down_label(*figures.get(usize::from(id.0))?))
-        });
+        let down = down.filter_map(|(id, _)| frame.down_label(*figures.get(usize::from(id.0))?));
         Self {
             figures,
             partial_quorums: Vec::new(),
@@ -111,7 +109,7 @@ impl<'a> Floor<'a> {
     /// value has signs, and only if its members are large enough.
     pub(crate) fn signs(&self, frame: Frame, index: usize) -> Vec<Area> {
         let (earlier, quorum) = (&self.partial_quorums[..index], &self.partial_quorums[index]);
-        if !quorum.chosen || frame.is_small() {
+        if !quorum.chosen || !frame.has_names() && frame.cards().is_none() {
             return Vec::new();
         }
         let sign =
@@ -119,8 +117,8 @@ impl<'a> Floor<'a> {
         quorum.members.iter().map(sign).collect()
     }
 
-    /// Positions a label, if possible beside members that are in no other quorum. A label may be left out for lack of
-    /// room, unless it tells several quorums apart.
+    /// Positions a label, if possible beside members that are in no other quorum. A label that tells several quorums
+    /// apart may also go further away.
     fn place(&self, frame: Frame, tag: Tag) -> Option<Tag> {
         let (all, taken) = (&self.partial_quorums, self.taken());
         let members = &all[tag.quorum].members;
@@ -136,7 +134,8 @@ impl<'a> Floor<'a> {
         }
         let &(at, _) = own.first().or(members.first())?;
         let area = nearest_free(Area { at, ..tag.area }, &taken, frame);
-        Some(tag.at(area.at))
+        let is_free = taken.iter().all(|other| area.covers(other) == 0.0);
+        is_free.then(|| tag.at(area.at))
     }
 
     /// Returns the areas of the processes and of all text.

@@ -16,7 +16,7 @@ use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 pub use crate::compat::islands;
 
 /// The thickness of a ring. A member of several quorums has one ring outside the other.
-const RING: f64 = 3.0;
+const RING: f64 = 2.5;
 /// The radius of a card's corners.
 const CORNER: f64 = 12.0;
 /// The radius of the sign on each member of a quorum that has chosen a value.
@@ -177,7 +177,7 @@ impl Tag {
         };
         let area = Area {
             at: Point { x: 0.0, y: 0.0 },
-            w: (width(&text, FONT_SIZE) + sign) / 2.0 + 7.0,
+            w: (width(&text, FONT_SIZE) + sign) / 2.0 + 8.0,
             h: HALF_HEIGHT,
         };
         Self {

@@ -15,31 +15,36 @@ use crate::view::thread::Thread;
 
 use super::text::{line, spans};
 
-/// A ring around or inside a process, which shrinks as a deadline approaches.
+/// A bar on a process, which shrinks as a deadline approaches.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Timer {
-    /// The bounding box of the ring.
+    /// The full bar.
     pub area: Area,
     /// The deadline.
     pub countdown: Countdown,
 }
 
 impl Timer {
-    /// Returns the ring's `stroke-dasharray` at an instant, rounded up to a multiple of `step` percent.
+    /// Returns the bar's `stroke-dasharray` at an instant, rounded up to a multiple of `step` percent.
     pub fn dashes(&self, instant: f64, step: f64) -> String {
         let Countdown { due, full, .. } = self.countdown;
         let percent = (due - instant).max(0.0) * 100.0 / full;
         format!("{} 100", px((percent / step).ceil() * step))
     }
 
-    /// Draws the full ring.
+    /// Draws the full bar on its track. The bar inherits the group's `stroke-dasharray`.
     pub fn draw(&self) -> Element {
-        Element::circle(&[self.countdown.kind], ORIGIN, self.area.w)
+        let Area { at, w, h } = self.area;
+        let start = Point {
+            x: at.x - w + h,
+            ..at
+        };
+        let bar = Element::path(&[], &format!("M{start}h{}", px(2.0 * (w - h))))
             .set("pathLength", "100")
-            .set(
-                "transform",
-                format!("translate({}) rotate(-90)", self.area.at),
-            )
+            .length("stroke-width", 2.0 * h);
+        Element::new("g", &["countdown", self.countdown.kind])
+            .with(Element::rectangle(&["track"], self.area, h))
+            .with(bar)
     }
 }
 

@@ -40,6 +40,8 @@ pub struct DrawOptions {
     pub is_remote: bool,
     /// Whether it is dimmed, because the current note on the run is about other processes or messages.
     pub is_dim: bool,
+    /// The kind of the lease that a server's card shows.
+    pub lease: Option<&'static str>,
     /// The number of caption lines that fit below it.
     pub room: usize,
     /// The distance that each caption line may extend to either side.

@@ -54,7 +54,7 @@ impl Layout {
     ) -> Self {
         let mut places = places(scenario, cluster);
         let frame = match profile(scenario.setup.protocol).arrangement {
-            Arrangement::Ring => ring_frame(size, scenario, cluster),
+            Arrangement::Ring => ring_frame(size, scenario, cluster, &places),
             Arrangement::Columns => card_frame(
                 size,
                 &scenario.setup.processes,

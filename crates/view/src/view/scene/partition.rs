@@ -76,7 +76,7 @@ fn on_divider(
     areas.find(is_free).map(|area| Sign { area, side: None })
 }
 
-/// Returns the area of the sign on a process: on the lower edge of a card, or else above the shape, clear of captions.
+/// Returns the area of the sign on a process: on an edge of a card, or else above the shape, clear of captions.
 fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
     let Area { at, w, h } = Area::around(figure);
     let scale = if frame.has_captions() { 1.0 } else { 0.6 };
@@ -84,12 +84,15 @@ fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
     let is_crowd = frame.cards().is_none() && !frame.has_ring();
     let (right, down) = if is_crowd || frame.text_below(figure).is_some() {
         (0.8 * w, -0.9 * h - half_height / 2.0)
+    } else if frame.cards().is_some() && !frame.upright() {
+        // Between the cards of a column, it could belong to either.
+        (w + half_width * 0.75, 0.0)
     } else {
         (0.0, h + half_height * 0.75)
     };
     Area {
         at: Point {
-            x: at.x + right,
+            x: within(at.x + right, half_width, frame.width - half_width),
             y: within(at.y + down, half_height, frame.height - half_height),
         },
         w: half_width,

@@ -1,5 +1,5 @@
-//! Draws one process: as a *card* (a box that lists its state), as a server or client in the *ring* of a Multi-Paxos
-//! cluster, or as a small shape in a *crowd*, where cards do not fit.
+//! Draws one process: as a *card* (a box that lists its state), as a small shape in the *ring* of a Multi-Paxos
+//! cluster, or as one in a *crowd*, where cards do not fit.
 //!
 //! `w` and `h` are half sizes.
 
@@ -9,10 +9,10 @@ use crate::view::area::Area;
 use crate::view::cards::Cards;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::face::card::{card, diamond};
-use crate::view::face::parts::Face;
+use crate::view::face::parts::{Face, Tint};
 use crate::view::face::round::{CROWN, TIMER_GAP, server_or_client};
+use crate::view::face::server::ServerCard;
 use crate::view::geometry::{Point, Shape};
-use crate::view::hues::CLASSES;
 use crate::view::node::Badge;
 
 use super::crowd::Figure;
@@ -32,8 +32,12 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         ..
     } = figure;
     let state = if figure.is_up { "up" } else { "down" };
-    let cards = figure.frame.cards();
     let is_server = figure.frame.has_ring();
+    let server_card = figure.frame.server_card().filter(|_| !spec.roles.client);
+    let scale = figure.frame.cards().map(|cards| cards.scale);
+    let scale = scale.or(server_card.map(|card| card.scale));
+    let has_card = scale.is_some();
+    let scale = scale.unwrap_or(1.0);
     let conditions = [
         class_if(is_server, "server"),
         node.role.unwrap_or(state),
@@ -43,15 +47,13 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         class_if(node.has(Badge::Learned), "learned"),
         class_if(node.has(Badge::Leader), "leads"),
         class_if(node.has(Badge::Stale), "stale"),
-        class_if(cards.is_some(), "detailed"),
+        class_if(has_card, "detailed"),
     ];
     let group = |class: &str| Element::new("g", &[&[class], &conditions[..]].concat());
-    let (face, scale) = match cards {
-        Some(cards) => (Some(card_face(figure, cards)), cards.scale),
-        None => (
-            is_server.then(|| server_or_client(node, &spec.name, options.shape)),
-            1.0,
-        ),
+    let face = match (figure.frame.cards(), server_card) {
+        (Some(cards), _) => Some(card_face(figure, cards)),
+        (_, Some(card)) => Some(card.face(node, &spec.name, figure.is_up, options.lease)),
+        _ => is_server.then(|| server_or_client(node, &spec.name, options.shape)),
     };
     let button = button(group("process"), figure, face.as_ref(), state);
     let words = |class, lines| {
@@ -64,37 +66,59 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         let (shapes, lines) = figure.draw();
         return [button.with(shapes), words("words bare", lines)];
     };
-    let owns = cards.is_some() && spec.roles.proposer && !spec.roles.acceptor;
-    let outline = [
-        "outline",
-        class_if(matches!(options.shape, Shape::Diamond(_)), "lone"),
-        class_if(owns, "owner"),
-        class_if(owns, CLASSES[figure.hues.of(figure.id)]),
-    ];
-    let [shapes, lines] = text::face(figure.hues, figure.id, &face, owns);
-    let crown = node.has(Badge::Leader).then(|| {
-        let y = -options.shape.half_height() - TIMER_GAP;
-        Element::path(&["crown"], CROWN).placed(Point { x: 0.0, y }, 1.0)
-    });
-    let button = button
-        .with(Element::shape(&outline, options.shape))
-        .with(
-            Element::new("g", &[])
-                .placed(ORIGIN, scale)
-                .with_all(shapes),
-        )
-        .with_all(crown);
-    let down = cards
-        .filter(|_| !figure.is_up)
-        .map(|it| down_label(it, options.at, options.shape));
+    let is_proposer = !is_server && spec.roles.proposer && !spec.roles.acceptor;
+    let [shapes, lines] = text::face(figure.hues, figure.id, &face, is_proposer);
+    let content = Element::new("g", &[]).placed(ORIGIN, scale);
+    let button = button.with(outline(figure, is_proposer, has_card)).with(
+        content
+            .with_all(shapes)
+            .with_all(crown(figure, server_card)),
+    );
     let words = words("words", lines);
-    match is_server {
-        true => [button, words],
-        false => [
-            Element::default().with(button).with(words).with_all(down),
-            Element::default(),
-        ],
+    if !has_card {
+        return [button, words];
     }
+    let down = figure.frame.down_label((options.at, options.shape));
+    let down = down
+        .filter(|_| !figure.is_up)
+        .map(|area| down_label(area, scale));
+    [
+        Element::default().with(button).with(words).with_all(down),
+        Element::default(),
+    ]
+}
+
+/// Draws the border of a process. That of a proposer, or of a leader's card, has the color of its ballots.
+fn outline(figure: &Figure, is_proposer: bool, has_card: bool) -> Element {
+    let color = match figure.node.emblem {
+        _ if is_proposer => Some(Tint::Own),
+        Some((ballot, _)) if has_card && figure.node.has(Badge::Leader) => Some(ballot),
+        _ => None,
+    };
+    let classes = [
+        "outline",
+        class_if(matches!(figure.options.shape, Shape::Diamond(_)), "lone"),
+        class_if(color.is_some(), "owner"),
+        color.map_or("", |color| text::tint(figure.hues, figure.id, color)),
+    ];
+    Element::shape(&classes, figure.options.shape)
+}
+
+/// Draws the crown of a leader, above its name.
+fn crown(figure: &Figure, card: Option<ServerCard>) -> Option<Element> {
+    let top = -figure.options.shape.half_height();
+    let at = match card {
+        Some(card) => Point {
+            x: card.name_center().x + 3.0,
+            y: top / card.scale - 0.5,
+        },
+        None => Point {
+            x: 0.0,
+            y: top - 2.0,
+        },
+    };
+    let draw = || Element::path(&["crown"], CROWN).placed(at, 0.7);
+    figure.node.has(Badge::Leader).then(draw)
 }
 
 /// Makes a group the button of a process: adds its attributes, its tooltip and its focus ring.
@@ -129,16 +153,15 @@ fn button(group: Element, figure: &Figure, face: Option<&Face>, state: &str) -> 
 }
 
 /// Draws the word "down" on the card of a crashed process, whose darker color alone is hard to see in the dark theme.
-fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
-    let Area { at, w, h } = cards.down_label((at, shape));
+fn down_label(Area { at, w, h }: Area, scale: f64) -> Element {
     let plate = Area {
         at: ORIGIN,
-        w: w / cards.scale,
-        h: h / cards.scale,
+        w: w / scale,
+        h: h / scale,
     };
     Element::new("g", &["down-label"])
         .set("aria-hidden", "true")
-        .placed(at, cards.scale)
+        .placed(at, scale)
         .with(Element::rectangle(&[], plate, plate.h))
         .with(text::line(
             "",

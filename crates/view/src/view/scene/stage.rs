@@ -15,10 +15,10 @@ use crate::view::area::Area;
 use crate::view::captions;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::Element;
-use crate::view::face::round::TIMER_GAP;
 use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::floor::{Floor, taken};
 use crate::view::frame::Frame;
+use crate::view::geometry::Point;
 use crate::view::hues::Hues;
 use crate::view::node::{Countdown, Node};
 use crate::view::style::Style;
@@ -78,7 +78,7 @@ pub struct Item {
 pub struct Scene {
     /// Everything that does not move between events, in painting order.
     pub items: Vec<Item>,
-    /// The rings of timers and leases.
+    /// The bars of timers and leases.
     pub timers: Vec<Timer>,
     /// The areas that have text, which messages keep clear of.
     pub written: Vec<Area>,
@@ -201,7 +201,7 @@ impl<P: Described> Stage<P> {
         ];
         let mut words = Vec::new();
         for &id in &ids {
-            let options = options(id, moment.is_remote(id), frame, &floor, focus);
+            let options = options(moment, id, frame, &floor, focus);
             if let Some([figure, above]) = self.process(moment, frame, id, options) {
                 let item = |layer, drawing| Item {
                     index: id.0,
@@ -314,9 +314,9 @@ impl<P: Described> Stage<P> {
     }
 }
 
-fn options(
+fn options<P: Described>(
+    moment: &Moment<P>,
     id: ProcessId,
-    is_remote: bool,
     frame: Frame,
     floor: &Floor,
     focus: Focus,
@@ -332,40 +332,71 @@ fn options(
         ),
         false => Default::default(),
     };
+    let lease = frame.server_card().and_then(|_| P::countdown(moment, id));
     DrawOptions {
         at: figure.0,
         shape: figure.1,
         is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),
-        is_remote,
+        is_remote: moment.is_remote(id),
+        lease: lease
+            .filter(|countdown| countdown.is_lease())
+            .map(|countdown| countdown.kind),
         is_dim: !focus.spotlight.is_empty() && !focus.spotlight.contains(&About::Process(id)),
         room,
         reach,
     }
 }
 
-/// Returns the timeout ring around each Multi-Paxos server, and any other countdown inside it.
+/// Returns the bars of each Multi-Paxos server: for its timeout, and for any other countdown.
 fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[ProcessId]) -> Vec<Timer> {
     let mut timers = Vec::new();
-    for &id in ids.iter().filter(|_| placement.frame.has_ring()) {
+    if !placement.frame.has_ring() {
+        return timers;
+    }
+    for &id in ids.iter().filter(|&&id| !moment.cluster.roles(id).client) {
         let around = Area::around(placement.figures[usize::from(id.0)]);
         let due = moment.cluster.process(id).and_then(Process::retries_at);
-        let timeout = due
-            .filter(|_| !moment.cluster.roles(id).client)
-            .map(|due| Countdown {
-                kind: "timeout",
-                due: due.0 as f64,
-                // A full ring stands for twice `retry.timeout`, which is the longest that a first timeout can be.
-                full: 2.0 * moment.setup.retry.timeout.0 as f64,
-            });
+        let timeout = due.map(|due| Countdown {
+            kind: "timeout",
+            due: due.0 as f64,
+            // A full bar stands for twice `retry.timeout`, which is the longest that a first timeout can be.
+            full: 2.0 * moment.setup.retry.timeout.0 as f64,
+        });
         for countdown in timeout.into_iter().chain(P::countdown(moment, id)) {
-            // The timeout ring is outside the server's circle. Any other ring is inside the circle, at 76% of its
-            // radius (`around.w`).
-            let area = around.grown(match countdown.kind {
-                "timeout" => TIMER_GAP,
-                _ => -0.24 * around.w,
-            });
+            let area = bar_area(placement.frame, around, countdown);
             timers.push(Timer { area, countdown });
         }
     }
     timers
+}
+
+/// Returns the bar of a countdown. Without a card, a timeout is below the server's circle, and a lease is inside it.
+fn bar_area(frame: Frame, server: Area, countdown: Countdown) -> Area {
+    let Area { at, w, h } = server;
+    let (bar, scale) = match frame.server_card() {
+        Some(card) => (card.bar(countdown.is_lease()), card.scale),
+        None => {
+            let (y, w) = if countdown.is_lease() {
+                (0.58 * h, 0.5 * w)
+            } else {
+                (h + 5.0, 0.8 * w)
+            };
+            (
+                Area {
+                    at: Point { x: 0.0, y },
+                    w,
+                    h: 1.75,
+                },
+                1.0,
+            )
+        }
+    };
+    Area {
+        at: Point {
+            x: at.x + bar.at.x * scale,
+            y: at.y + bar.at.y * scale,
+        },
+        w: bar.w * scale,
+        h: bar.h * scale,
+    }
 }

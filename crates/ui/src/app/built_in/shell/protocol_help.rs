@@ -76,7 +76,7 @@ fn multi_paxos() -> Html {
         <>
             <p>{ th!("Multi-Paxos agrees on a log of commands by running Paxos in each slot. {article} explains it step by step.", article = log_article()) }</p>
             <dl>
-                { term(t!("Server"), t!("votes, executes chosen commands in slot order, and can become leader. The arc around it is its election timer.")) }
+                { term(t!("Server"), t!("votes, executes chosen commands in slot order, and can become leader. The gray bar is its election timer.")) }
                 { term(t!("Leader"), t!("wears the crown. It has promises for its ballot (a proposal number) in all slots, so a command needs only phase 2.")) }
                 { term(t!("Client"), t!("sends a command and retries until it gets a reply.")) }
                 { term(t!("Quorum"), t!("is enough servers to elect a leader or choose a command, by default any majority.")) }
@@ -102,7 +102,7 @@ fn multi_paxos() -> Html {
 pub fn checks_help() -> Html {
     html! {
         <>
-            <p>{ t!("A dotted outline around acceptors marks those that have answered a stalled ballot; a gold one marks a quorum that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network.") }</p>
+            <p>{ t!("Rings in a ballot’s color mark the acceptors that have answered a stalled ballot; gold rings mark a quorum that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network.") }</p>
             <h3>{ t!("Check your implementation") }</h3>
             <p>{ t!("Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The sandbox’s ⋯ menu has a sample. Scenario files open the same way.") }</p>
             <h3>{ t!("Check every schedule") }</h3>

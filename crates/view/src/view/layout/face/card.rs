@@ -70,8 +70,8 @@ impl Form {
                 12.0,
             ),
             Form::Tall => plan(
-                (33.0, 13.0, 10.0),
-                (2.0, 25.0, 62.0, 30.0),
+                (31.5, 13.0, 10.0),
+                (2.0, 25.0, 59.0, 30.0),
                 (0.0, 32.0),
                 12.0,
             ),
@@ -398,7 +398,7 @@ impl Writer {
     fn is_long_vote(&self, area: Area, reach: f64, field: &Field) -> bool {
         // A tall slot has the name on a line of its own.
         let room = match self.has_tall_slots {
-            true => 2.0 * area.w + 2.0,
+            true => 2.0 * area.w + 4.0,
             false => 2.0 * reach - label_width(&field.name) - LABEL_GAP,
         };
         let is_long = |text: &Phrase| {
@@ -444,7 +444,7 @@ impl Writer {
     fn two_lines(&mut self, area: Area, field: &Field, changed: Option<(&String, String)>) {
         // The text may be a little wider than the slot, because widths are overestimated and the card is wider
         // still.
-        let room = 2.0 * area.w + 2.0;
+        let room = 2.0 * area.w + if self.has_tall_slots { 4.0 } else { 2.0 };
         let (kind, above, below) = match changed {
             Some((old, new)) => {
                 let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));

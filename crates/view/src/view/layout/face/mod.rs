@@ -8,12 +8,14 @@
 //! | `parts` | the result of the layout: a [`Face`], with its texts, boxes and progress bar |
 //! | `card` | lays out the cards of acceptors and proposers, and the diamonds of learners |
 //! | `label` | measures and shortens the names of fields |
-//! | `round` | lays out Multi-Paxos servers, which are circles, and their clients |
+//! | `round` | lays out the clients of Multi-Paxos, and its servers as circles if cards do not fit |
+//! | `server` | lays out the card of a Multi-Paxos server |
 
 pub(crate) mod card;
 mod label;
 pub(crate) mod parts;
 pub(crate) mod round;
+pub(crate) mod server;
 
 #[doc(hidden)]
 pub use self::{card::card, label::label_width};

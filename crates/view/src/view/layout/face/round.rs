@@ -1,4 +1,4 @@
-//! Lays out a Multi-Paxos server or client: its name inside a small outline, and its status below.
+//! Lays out a Multi-Paxos client, or a server that has no room for a card: its name inside a small outline, and its status below.
 //!
 //! A server is a circle, hence the module's name, and a client is a box. Lengths are pixels, and `w` and `h` are half
 //! sizes.
@@ -13,7 +13,7 @@ use super::parts::{Anchor, Badge, Face, Text};
 
 /// The leader's crown, as a path whose base is centered on the origin.
 pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
-/// The distance in pixels from a server's outline to the arc of its election timer.
+/// The distance in pixels from a server's outline to the far side of its election timer.
 pub const TIMER_GAP: f64 = 6.0;
 /// The font size of a caption, in pixels.
 const FONT_SIZE: f64 = 12.5;
@@ -90,7 +90,7 @@ pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
 /// Returns the area for the captions below a process. It shrinks with the process, down to zero height.
 pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
     // These are the half width, the number of lines, and the distance from the outline. A circle has room for one line
-    // from a radius of 13 and for two from 19, below the arc of its timer. A box gets one line per 26 pixels of half
+    // from a radius of 13 and for two from 19, below the bar of its timer. A box gets one line per 26 pixels of half
     // width.
     let (w, lines, gap) = match shape {
         Shape::Circle(radius) => (

@@ -6,6 +6,7 @@ use crate::protocol::multi::{self, Phase};
 use crate::simulation::{Cluster, Names};
 use crate::view::face::parts::Tint;
 use crate::view::node::{Badge, Countdown, Field, Node};
+use crate::view::protocols::single::ballot_texts;
 use crate::view::server::{Role, Status, lease_ring};
 
 /// Describes a process, as the process `viewer` knows it if one is given. Returns `None` unless the process runs
@@ -42,6 +43,9 @@ pub fn node(
 pub fn of_status(names: &Names, status: &Status) -> Node {
     let leads = status.role == Role::Leader;
     let tint = status.ballot.map_or(Tint::Nobody, Tint::Ballot);
+    let ballot = status
+        .ballot
+        .map(|ballot| (tint, ballot_texts(names, ballot)));
     let badges = [
         leads.then_some(Badge::Leader),
         status.is_stale().then_some(Badge::Stale),
@@ -51,6 +55,8 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
         role: Some(status.role.name()),
         activity: vec![status.title(names), phrase![translate(status.role.name())]],
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
+        term: (status.role != Role::Down)
+            .then(|| Field::new(t!("on a server’s card" @ "ballot"), ballot)),
         badges: badges.into_iter().flatten().collect(),
         ..Node::default()
     };

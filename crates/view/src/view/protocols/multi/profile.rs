@@ -61,12 +61,12 @@ fn check(text: &str) -> Result<(), String> {
 
 fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
     let mut all = vec![
-        (Symbol::Countdown("asks election"), mark!("election timer")),
+        (Symbol::Countdown("timer election"), mark!("election timer")),
         (Symbol::Circle("answers", 3), "Heartbeat"),
     ];
     all.retain(|_| setup.heartbeat.is_some());
     if setup.extensions.lease.is_some() {
-        all.push((Symbol::Countdown("lease"), mark!("lease or grant")));
+        all.push((Symbol::Countdown("timer lease"), mark!("lease or grant")));
         all.push((Symbol::Circle("lease", 2), "Grant"));
     }
     all.extend(MESSAGES);

@@ -289,7 +289,7 @@ pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u
     (!quorum.is_filled_by(&reached)).then(|| quorum.count(&reached))
 }
 
-/// The remaining time of a lease or a grant, which is drawn as a ring.
+/// The remaining time of a lease or a grant, which is drawn as a bar.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LeaseRing {

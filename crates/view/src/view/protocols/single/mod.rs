@@ -22,6 +22,7 @@ mod steps;
 pub(crate) use ballots::Ballots;
 pub(crate) use gists::{first_vote_gist, gist};
 pub(crate) use labels::{first_vote_label, label, nack_label};
+pub(crate) use nodes::ballot_texts;
 pub(crate) use nodes::{is_learner_stuck, is_proposer_stuck, lines, node, stuck_activity};
 pub(crate) use profile::{FIRST_VOTE, MESSAGES, PAXOS};
 pub(crate) use steps::{first_vote_ran, ran, weight};

@@ -125,7 +125,7 @@ fn activity(names: &Names, process: &Process) -> Vec<Phrase> {
 }
 
 /// Returns the texts for a ballot: the full one, and ones with only the first letters of a long proposer name.
-fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
+pub fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
     let brief = |letters| {
         let abbreviate = |name: &str| name.chars().take(letters).collect();

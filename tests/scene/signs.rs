@@ -1,0 +1,168 @@
+//! Tests the signs of quorums and partitions, and the cards of servers and of five acceptors on a phone.
+
+use paxos_playground::view::geometry::Shape;
+
+use super::*;
+
+const SIZES: [(f64, f64); 4] = [
+    (920.0, 660.0),
+    (680.0, 410.0),
+    (390.0, 450.0),
+    (360.0, 400.0),
+];
+
+fn with_class<'a>(scene: &'a Scene, layer: Layer, class: &str) -> Vec<&'a Element> {
+    let mut all = drawn(scene, layer);
+    all.retain(|element| has_class(element, class));
+    all
+}
+
+fn content(element: &Element) -> String {
+    let text: String = parts(element).iter().map(|part| &*part.text).collect();
+    text.trim().to_owned()
+}
+
+/// Returns the least distance between two of these processes, or from one to the edge of the stage.
+fn clearance(figures: &[(Point, Shape)], (width, height): (f64, f64)) -> f64 {
+    let areas = Vec::from_iter(figures.iter().copied().map(Area::around));
+    let mut least = f64::MAX;
+    for (index, &Area { at, w, h }) in areas.iter().enumerate() {
+        let edges = [at.x - w, at.y - h, width - at.x - w, height - at.y - h];
+        let gaps = areas[..index].iter().map(|other| {
+            let across = (at.x - other.at.x).abs() - w - other.w;
+            across.max((at.y - other.at.y).abs() - h - other.h)
+        });
+        least = gaps.chain(edges).fold(least, f64::min);
+    }
+    least
+}
+
+#[test]
+fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
+    let run = run_until("why-promise", 60_000);
+    for size in SIZES {
+        let scene = scene(&run, size);
+        for (class, label) in [
+            ("chosen", "World chosen in 1.Q"),
+            ("rival", "Hello chosen in 1.P"),
+        ] {
+            let own = |layer, kind| {
+                let mut all = with_class(&scene, layer, kind);
+                all.retain(|element| has_class(element, class));
+                all
+            };
+            let rings = attribute(own(Layer::Quorums, "members")[0], "d").unwrap();
+            // Each `M` in the path data starts a ring.
+            assert_eq!(rings.matches('M').count(), 2, "{size:?}");
+            assert_eq!(own(Layer::Tags, "seal").len(), 2, "{size:?}");
+            assert_eq!(content(own(Layer::Tags, "tag")[0]), label, "{size:?}");
+        }
+        // B is in both quorums, and neither of its signs hides the other.
+        let signs = with_class(&scene, Layer::Tags, "seal");
+        let center = |sign: &&Element| {
+            ["cx", "cy"].map(|name| attribute(&sign.children[0], name).unwrap().to_owned())
+        };
+        let centers = std::collections::BTreeSet::from_iter(signs.iter().map(center));
+        assert_eq!(centers.len(), 4, "{size:?}");
+    }
+}
+
+#[test]
+fn every_partition_has_a_divider_or_a_side_on_each_process() {
+    let (mut dividers, mut numbered) = (0, 0);
+    for id in ["live-cluster", "minority-partition"] {
+        let sides_of: [fn(u16) -> u16; 4] = [|id| id.min(1), |id| id % 2, |id| id % 3, |id| id / 4];
+        for side_of in sides_of {
+            let mut run = run_until(id, 0);
+            let ids = Vec::from_iter(run.scenario().setup.ids());
+            let side =
+                |side| Vec::from_iter(ids.iter().copied().filter(|id| side_of(id.0) == side));
+            let groups = Vec::from_iter((0..3).map(side).filter(|side| !side.is_empty()));
+            run.apply(Command::Partition { groups });
+            for size in SIZES {
+                let scene = scene(&run, size);
+                let signs = with_class(&scene, Layer::Tags, "parted");
+                let numbers = Vec::from_iter(signs.into_iter().map(content));
+                if !with_class(&scene, Layer::Boundary, "wall").is_empty() {
+                    assert_eq!(numbers, [""], "{id} on {size:?}");
+                    dividers += 1;
+                    continue;
+                }
+                let mut expected =
+                    Vec::from_iter(ids.iter().map(|id| (side_of(id.0) + 1).to_string()));
+                expected.sort();
+                let sizes = |numbers: &[String]| {
+                    let mut sizes = Vec::from_iter(numbers.chunk_by(String::eq).map(<[_]>::len));
+                    sizes.sort_unstable();
+                    sizes
+                };
+                assert_eq!(sizes(&numbers), sizes(&expected), "{id} on {size:?}");
+                numbered += 1;
+            }
+        }
+    }
+    assert!(dividers > 0 && numbered > 0, "{dividers} and {numbered}");
+}
+
+#[test]
+fn a_server_card_shows_its_role_its_ballot_and_its_lease() {
+    let run = run_until("log-lease", 500);
+    for size in SIZES {
+        let scene = scene(&run, size);
+        assert_eq!(
+            texts(&scene, "doing"),
+            ["leader", "follower", "follower"],
+            "{size:?}"
+        );
+        assert_eq!(texts(&scene, "says"), ["1.A"; 3], "{size:?}");
+        let labels = ["ballot", "lease", "ballot", "grant", "ballot", "grant"];
+        assert_eq!(texts(&scene, "label"), labels, "{size:?}");
+    }
+}
+
+#[test]
+fn the_servers_of_the_lessons_touch_nothing() {
+    for id in [
+        "log-one-leader",
+        "log-gap",
+        "log-replace",
+        "log-lease",
+        "live-cluster",
+    ] {
+        let run = run_until(id, 0);
+        for width in [328.0, 360.0, 390.0, 540.0, 760.0] {
+            for height in (200..700).step_by(20).map(f64::from) {
+                let (layout, _) = laid_out(&run, (width, height));
+                let placement = layout.placement(&[]);
+                let shown = run
+                    .scenario()
+                    .setup
+                    .ids()
+                    .filter(|&id| placement.is_on_stage(id));
+                let figures = Vec::from_iter(shown.map(|id| placement.figures[usize::from(id.0)]));
+                let gap = clearance(&figures, (width, height));
+                assert!(gap >= 2.0, "{id} on {width} by {height}: {gap}");
+            }
+        }
+    }
+}
+
+#[test]
+fn five_acceptors_on_a_phone_have_full_size_cards_that_touch_nothing() {
+    let scenario = crate::stage_layout::scenario_with(2, 5, 1, "", "tea");
+    let cluster = scenario.cluster().unwrap();
+    for extent in [Extent::Plane, Extent::Processes] {
+        for size in [
+            (360.0, 400.0),
+            (360.0, 520.0),
+            (375.0, 480.0),
+            (390.0, 600.0),
+        ] {
+            let frame = Frame::new(size.0, size.1);
+            let layout = Layout::of(&scenario, &cluster, frame, extent, View::default());
+            assert_eq!(layout.frame.cards().map(|cards| cards.scale), Some(1.0));
+            let gap = clearance(layout.placement(&[]).figures, size);
+            assert!(gap >= 5.0, "{extent:?} on {size:?}: {gap}");
+        }
+    }
+}
