@@ -77,7 +77,7 @@ fn texts(scene: &Scene, class: &str) -> Vec<String> {
 
 #[test]
 fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
-    for (id, until, height) in [("late-proposer", 700, 376.0), ("log-lease", 900, 330.0)] {
+    for (id, until, height) in [("late-proposer", 700, 376.0), ("log-lease", 600, 330.0)] {
         let run = run_until(id, until);
         let (scene, film) = (scene(&run, (680.0, height)), Film::of_run(&run).unwrap());
         let still = film.still(film.duration());

@@ -159,7 +159,7 @@ fn exports_draw_servers_slots_and_requests() {
     };
     let animation = text(Format::SvgAnimated);
     assert!(
-        [">leader ", ">follower ", ">slot 3<"]
+        [">leader<", ">follower<", ">slot 3<"]
             .iter()
             .all(|part| animation.contains(part))
             && !animation.contains(">promised<")

@@ -352,7 +352,7 @@ fn last_frame_shows_a_violation_in_red_and_in_text() {
         );
         assert!(last.contains("✗ also chosen") && last.contains("class=\"split\""));
         for once in [
-            "rival\"",
+            "members rival\"",
             ">highest reported to 1.Q, ignored<",
             ">Broken rule: Proposers insist",
         ] {

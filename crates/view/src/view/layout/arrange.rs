@@ -14,7 +14,7 @@ use crate::view::registry::profile;
 const MAX_IN_COLUMN: usize = 9;
 /// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
 /// proposers. Most messages travel between proposers and acceptors, so that gap is the wider one.
-pub(crate) const ACCEPTOR_X: [f64; 3] = [0.66, 0.83, 0.23];
+pub(crate) const ACCEPTOR_X: [f64; 3] = [0.66, 0.83, 0.2];
 /// More acceptors than this get one-line cards in a blog's column. Those are wider, so they stand at `MANY_X`.
 const MANY: usize = 5;
 const MANY_X: f64 = 0.61;

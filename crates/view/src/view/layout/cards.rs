@@ -116,7 +116,7 @@ const NATURAL_COMPACT_WIDTH: f64 = 780.0;
 /// The largest magnification.
 const MAX_SCALE: f64 = 1.6;
 /// The smallest magnification. It lets five acceptors fit in a blog's column on a phone.
-const MIN_SCALE: f64 = 0.88;
+pub(crate) const MIN_SCALE: f64 = 0.88;
 /// The free path that messages need between a proposer and an acceptor: on an upright stage, in a blog's column, and on
 /// a desktop.
 const FREE_PATHS: [f64; 3] = [130.0, 160.0, 240.0];

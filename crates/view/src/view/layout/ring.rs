@@ -6,7 +6,7 @@
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, sine, tidy};
 use crate::simulation::{ProcessSpec, Roles};
 
-use crate::view::cards::Edge;
+use crate::view::cards::{Edge, MIN_SCALE};
 use crate::view::face::server::ServerCard;
 use crate::view::geometry::{Point, Shape, within};
 
@@ -95,12 +95,13 @@ impl Ring {
 pub(crate) fn card_choices(
     (width, height): (f64, f64),
     has_lease: bool,
-) -> [(ServerCard, Edge, f64); 3] {
+) -> [(ServerCard, Edge, f64); 4] {
     let magnified = within((width / 640.0).min(height / 480.0), 1.0, 1.25);
     [
         (false, magnified, 60.0),
         (false, 1.0, 44.0),
         (true, 1.0, 14.0),
+        (true, MIN_SCALE, 14.0),
     ]
     .map(|(is_small, scale, gap)| {
         let card = ServerCard {

@@ -83,7 +83,13 @@ fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
     let (half_width, half_height) = (HALF_WIDTH * scale, HALF_HEIGHT * scale);
     let is_crowd = frame.cards().is_none() && !frame.has_ring();
     let (right, down) = if is_crowd || frame.text_below(figure).is_some() {
-        (0.8 * w, -0.9 * h - half_height / 2.0)
+        // A box has its name close to its corners.
+        let lift = if matches!(figure.1, Shape::Box(..)) {
+            0.9
+        } else {
+            0.3
+        };
+        (0.7 * w, -h - half_height * lift)
     } else if frame.cards().is_some() && !frame.upright() {
         // Between the cards of a column, it could belong to either.
         (w + half_width * 0.75, 0.0)

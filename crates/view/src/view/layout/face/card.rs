@@ -394,11 +394,17 @@ impl Writer {
         }
     }
 
+    /// Returns the room for a line that has a slot to itself. It exceeds the slot, because widths are overestimated and
+    /// the card is wider still.
+    fn line_width(&self, slot: Area) -> f64 {
+        2.0 * slot.w + if self.has_tall_slots { 5.0 } else { 2.0 }
+    }
+
     /// Returns whether a field is a vote whose value and ballot do not fit together.
     fn is_long_vote(&self, area: Area, reach: f64, field: &Field) -> bool {
         // A tall slot has the name on a line of its own.
         let room = match self.has_tall_slots {
-            true => 2.0 * area.w + 4.0,
+            true => self.line_width(area),
             false => 2.0 * reach - label_width(&field.name) - LABEL_GAP,
         };
         let is_long = |text: &Phrase| {
@@ -411,7 +417,7 @@ impl Writer {
     /// Fills a slot with a vote in two lines: the field's name with the ballot, and below it the value. Only the value
     /// is ever cut off, and the name gives way to a long ballot.
     fn stacked_vote(&mut self, area: Area, field: &Field) {
-        let room = 2.0 * area.w + 4.0;
+        let room = self.line_width(area) + 2.0;
         let ballots = field.texts.iter().map(|text| Phrase(text.0[2..].into()));
         let name = |ballot| phrase![field.name.to_string(), " "].and(ballot);
         let mut above = Phrase::default();
@@ -442,9 +448,7 @@ impl Writer {
 
     /// Fills a slot with two lines: the field's name or its replaced value, and below it the current value.
     fn two_lines(&mut self, area: Area, field: &Field, changed: Option<(&String, String)>) {
-        // The text may be a little wider than the slot, because widths are overestimated and the card is wider
-        // still.
-        let room = 2.0 * area.w + if self.has_tall_slots { 4.0 } else { 2.0 };
+        let room = self.line_width(area);
         let (kind, above, below) = match changed {
             Some((old, new)) => {
                 let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));

@@ -171,8 +171,8 @@ impl ServerCard {
         left
     }
 
-    /// Adds the slot with the ballot. What the server waits for, or its fault, replaces the word "ballot", and the
-    /// ballot too if there is no room for both.
+    /// Adds the slot with the ballot. What the server waits for, or its fault, replaces the word "ballot". A fault
+    /// also replaces the ballot if there is no room for both.
     fn first_row(self, face: &mut Face, node: &Node) {
         let room = 2.0 * (self.slot(0.0).w - self.plan().padding);
         let term = node.term.as_ref();
@@ -186,7 +186,7 @@ impl ServerCard {
         let kind = if has_fault { "fault" } else { "detail" };
         let label = if let Some(detail) = fitting(details, beside) {
             (kind, Some(detail))
-        } else if let Some(detail) = fitting(details, room + GAP) {
+        } else if let Some(detail) = fitting(details, room + GAP) && has_fault {
             value = None;
             (kind, Some(detail))
         } else {

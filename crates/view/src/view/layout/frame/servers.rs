@@ -3,7 +3,7 @@
 use crate::scenario::Place;
 use crate::simulation::{ProcessSpec, Roles};
 use crate::view::area::Area;
-use crate::view::cards::{Edge, MOST};
+use crate::view::cards::{Edge, MIN_MARGIN, MOST};
 use crate::view::face::server::ServerCard;
 use crate::view::ring::{self, Ring, in_ring};
 
@@ -33,7 +33,7 @@ impl Frame {
     }
 
     /// Draws the servers of a ring as cards, if those fit at the default positions of the `seats`. Smaller cards are
-    /// preferred to ones that would touch at the `actual` positions.
+    /// preferred to ones that would touch at the `actual` positions, and so are circles on a small stage.
     pub(crate) fn with_server_cards(
         self,
         seats: &[ProcessSpec],
@@ -45,6 +45,7 @@ impl Frame {
             return self;
         }
         let usual = Vec::from_iter(seats.iter().map(|spec| spec.roles).zip(in_ring(seats)));
+        let mut touching = None;
         for (card, mut edge, gap) in ring::card_choices((self.width, self.height), has_lease) {
             let size = if card.is_small { SMALL_SIZE } else { 1.0 };
             if seats.iter().any(|spec| spec.roles.client) {
@@ -59,13 +60,17 @@ impl Frame {
                 }),
                 ..self
             };
-            if frame.keeps_apart(&usual, gap)
-                && (card.is_small || frame.keeps_apart(actual, gap / 4.0))
-            {
+            if !frame.keeps_apart(&usual, gap) {
+                continue;
+            }
+            if frame.keeps_apart(actual, MIN_MARGIN) {
                 return frame;
             }
+            if !card.is_small {
+                touching.get_or_insert(frame);
+            }
         }
-        self
+        touching.unwrap_or(self)
     }
 
     /// Returns the form and zoomed size of the servers' cards, if the servers of a ring are drawn as cards.
