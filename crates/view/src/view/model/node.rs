@@ -17,6 +17,8 @@ pub struct Node {
     /// The colors of the circle around its name: those of its outer ring and of the disc inside. For an acceptor they
     /// show the promise and the vote.
     pub emblem: Option<(Tint, Tint)>,
+    /// The ballot or term of a server in a ring. If it is set, the last `activity` is the role alone.
+    pub term: Option<Field>,
     /// Its state, as named fields.
     pub fields: Vec<Field>,
     /// The number of promises or votes that it has, and the number that it needs.
@@ -80,21 +82,28 @@ impl Field {
 pub enum Badge {
     /// It has learned the chosen value.
     Learned,
-    /// It is the leader, and is drawn with a crown.
-    Crown,
+    /// It is the leader.
+    Leader,
     /// It still believes that it has its role, but cannot fulfill it, like a leader that cannot reach a quorum.
     Stale,
     /// Its first field names a fault, which matters more than its activity.
     Fault,
 }
 
-/// A deadline, drawn as a ring that shrinks as time runs out.
+/// A deadline, drawn as a bar that shrinks as time runs out.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Countdown {
     /// Its CSS class: `timeout`, `lease` or `grant`.
     pub kind: &'static str,
     /// The time at which it expires, in virtual milliseconds.
     pub due: f64,
-    /// The duration that a full ring stands for, in virtual milliseconds.
+    /// The duration that a full bar stands for, in virtual milliseconds.
     pub full: f64,
+}
+
+impl Countdown {
+    /// Returns whether it is a lease or a grant, rather than a timeout.
+    pub(crate) fn is_lease(self) -> bool {
+        self.kind != "timeout"
+    }
 }

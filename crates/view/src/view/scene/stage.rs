@@ -15,10 +15,10 @@ use crate::view::area::Area;
 use crate::view::captions;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::Element;
-use crate::view::face::round::TIMER_GAP;
 use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::floor::{Floor, taken};
 use crate::view::frame::Frame;
+use crate::view::geometry::Point;
 use crate::view::hues::Hues;
 use crate::view::node::{Countdown, Node};
 use crate::view::style::Style;
@@ -26,23 +26,23 @@ use crate::view::wall::Wall;
 
 use super::annotations::{self, Timer};
 use super::crowd::{DrawOptions, Figure};
-use super::network::{Network, has_too_many_links};
+use super::network::{DrawnNetwork, Network, has_too_many_links};
 use super::process;
 
 /// The layers of a scene, from the bottom up. Timers and messages are painted between `Processes` and `Tags`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
-    /// The outlines of quorums.
-    Quorums,
-    /// The boundary of a partition.
+    /// The divider of a partition.
     Boundary,
     /// The network links.
     Links,
+    /// The rings around the members of quorums.
+    Quorums,
     /// The lines from a vote to the proposer that adopts it (*threads*), which pass behind cards.
     Threads,
     /// The processes.
     Processes,
-    /// The labels of quorums.
+    /// The labels and signs of quorums, and the signs of a partition.
     Tags,
     /// The labels of threads, and the captions of processes that have no card.
     Words,
@@ -78,7 +78,7 @@ pub struct Item {
 pub struct Scene {
     /// Everything that does not move between events, in painting order.
     pub items: Vec<Item>,
-    /// The rings of timers and leases.
+    /// The bars of timers and leases.
     pub timers: Vec<Timer>,
     /// The areas that have text, which messages keep clear of.
     pub written: Vec<Area>,
@@ -134,7 +134,6 @@ enum Source<P: Described> {
 type CachedProcess<P> = ((Source<P>, DrawOptions), [Rc<Element>; 2]);
 /// The cached drawings of the boundary and the links, with their key.
 type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
-type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
 /// Builds the scenes of one scenario.
 pub struct Stage<P: Described> {
@@ -179,7 +178,10 @@ impl<P: Described> Stage<P> {
         let ids = moment.cluster.processes().map(|(id, _)| id);
         let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
-        let floor = P::floor(moment, placement);
+        let network = self.network(moment, placement, focus, &ids);
+        let mut floor = Floor::without_quorums(moment.cluster, frame, figures);
+        floor.written.extend(&network.sign_areas);
+        floor.mark(frame, P::marked_quorums(moment, placement));
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
         // If a thread's label has no room, leave the label out, since the table of ballots shows the same information.
@@ -191,16 +193,15 @@ impl<P: Described> Stage<P> {
             index: 0,
             drawing,
         };
-        let ([boundary, links], wall) = self.network(moment, placement, focus, &ids);
         let mut items = vec![
+            item(Layer::Boundary, network.divider),
+            item(Layer::Links, network.links),
             item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
-            item(Layer::Boundary, boundary),
-            item(Layer::Links, links),
             item(Layer::Threads, annotations::threads(&threads).into()),
         ];
         let mut words = Vec::new();
         for &id in &ids {
-            let options = options(id, moment.is_remote(id), frame, &floor, focus);
+            let options = options(moment, id, frame, &floor, focus);
             if let Some([figure, above]) = self.process(moment, frame, id, options) {
                 let item = |layer, drawing| Item {
                     index: id.0,
@@ -210,7 +211,14 @@ impl<P: Described> Stage<P> {
                 words.extend((!above.children.is_empty()).then(|| item(Layer::Words, above)));
             }
         }
-        items.push(item(Layer::Tags, annotations::tags(hues, &floor).into()));
+        items.push(item(
+            Layer::Tags,
+            annotations::tags(hues, &floor, frame).into(),
+        ));
+        items.push(Item {
+            index: 1,
+            ..item(Layer::Tags, network.signs)
+        });
         items.append(&mut words);
         items.extend((!labeled.is_empty()).then(|| Item {
             index: u16::MAX,
@@ -227,7 +235,7 @@ impl<P: Described> Stage<P> {
             written,
             is_split: moment.cluster.failure(Invariant::Agreement).is_some(),
             outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
-            wall,
+            wall: network.wall,
         }
     }
 
@@ -252,8 +260,8 @@ impl<P: Described> Stage<P> {
         let key = (network, cluster.cuts().to_vec());
         self.network.take_if(|(known, _)| *known != key);
         let (_, drawings) = self.network.get_or_insert_with(|| {
-            let (drawings, wall) = key.0.draw(setup, cluster, frame);
-            (key, (drawings.map(Rc::new), wall))
+            let drawn = key.0.draw(setup, cluster, frame);
+            (key, drawn)
         });
         drawings.clone()
     }
@@ -306,19 +314,14 @@ impl<P: Described> Stage<P> {
     }
 }
 
-fn options(
+fn options<P: Described>(
+    moment: &Moment<P>,
     id: ProcessId,
-    is_remote: bool,
     frame: Frame,
     floor: &Floor,
     focus: Focus,
 ) -> DrawOptions {
     let figure = floor.figures[usize::from(id.0)];
-    // A quorum that is too large for an outline has a check mark on each member.
-    let chosen = floor
-        .partial_quorums
-        .iter()
-        .find(|quorum| quorum.chosen && floor.outlines.is_empty());
     // Finding the room for captions compares each process with all others, so do it only for the small shapes that need
     // it: not for cards or a ring.
     let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
@@ -329,41 +332,71 @@ fn options(
         ),
         false => Default::default(),
     };
+    let lease = frame.server_card().and_then(|_| P::countdown(moment, id));
     DrawOptions {
         at: figure.0,
         shape: figure.1,
         is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),
-        is_chooser: chosen.is_some_and(|quorum| quorum.members.contains(&id)),
-        is_remote,
+        is_remote: moment.is_remote(id),
+        lease: lease
+            .filter(|countdown| countdown.is_lease())
+            .map(|countdown| countdown.kind),
         is_dim: !focus.spotlight.is_empty() && !focus.spotlight.contains(&About::Process(id)),
         room,
         reach,
     }
 }
 
-/// Returns the timeout ring around each Multi-Paxos server, and any other countdown inside it.
+/// Returns the bars of each Multi-Paxos server: for its timeout, and for any other countdown.
 fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[ProcessId]) -> Vec<Timer> {
     let mut timers = Vec::new();
-    for &id in ids.iter().filter(|_| placement.frame.has_ring()) {
+    if !placement.frame.has_ring() {
+        return timers;
+    }
+    for &id in ids.iter().filter(|&&id| !moment.cluster.roles(id).client) {
         let around = Area::around(placement.figures[usize::from(id.0)]);
         let due = moment.cluster.process(id).and_then(Process::retries_at);
-        let timeout = due
-            .filter(|_| !moment.cluster.roles(id).client)
-            .map(|due| Countdown {
-                kind: "timeout",
-                due: due.0 as f64,
-                // A full ring stands for twice `retry.timeout`, which is the longest that a first timeout can be.
-                full: 2.0 * moment.setup.retry.timeout.0 as f64,
-            });
+        let timeout = due.map(|due| Countdown {
+            kind: "timeout",
+            due: due.0 as f64,
+            // A full bar stands for twice `retry.timeout`, which is the longest that a first timeout can be.
+            full: 2.0 * moment.setup.retry.timeout.0 as f64,
+        });
         for countdown in timeout.into_iter().chain(P::countdown(moment, id)) {
-            // The timeout ring is outside the server's circle. Any other ring is inside the circle, at 76% of its
-            // radius (`around.w`).
-            let area = around.grown(match countdown.kind {
-                "timeout" => TIMER_GAP,
-                _ => -0.24 * around.w,
-            });
+            let area = bar_area(placement.frame, around, countdown);
             timers.push(Timer { area, countdown });
         }
     }
     timers
+}
+
+/// Returns the bar of a countdown. Without a card, a timeout is below the server's circle, and a lease is inside it.
+fn bar_area(frame: Frame, server: Area, countdown: Countdown) -> Area {
+    let Area { at, w, h } = server;
+    let (bar, scale) = match frame.server_card() {
+        Some(card) => (card.bar(countdown.is_lease()), card.scale),
+        None => {
+            let (y, w) = if countdown.is_lease() {
+                (0.58 * h, 0.5 * w)
+            } else {
+                (h + 5.0, 0.8 * w)
+            };
+            (
+                Area {
+                    at: Point { x: 0.0, y },
+                    w,
+                    h: 1.75,
+                },
+                1.0,
+            )
+        }
+    };
+    Area {
+        at: Point {
+            x: at.x + bar.at.x * scale,
+            y: at.y + bar.at.y * scale,
+        },
+        w: bar.w * scale,
+        h: bar.h * scale,
+    }
 }
