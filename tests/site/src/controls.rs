@@ -98,8 +98,8 @@ impl Page {
 
     /// Opens the collapsed `<details>` group that hides the control with this name, if there is one.
     async fn unfold(&self, name: &str) {
-        let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks):not([open]) :is(button, select)'))
-                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks)').open = true;
+        let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks, .rest):not([open]) :is(button, select, summary, input)'))
+                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks, .rest):not([open])').open = true;
             return null";
         self.eval_with::<()>(script, vec![name.into()]).await;
     }
@@ -323,10 +323,7 @@ impl Page {
                 ...[...(e.labels ?? [])].map(label => label.textContent)];
             const plain = text => String(text ?? '').replace(/\\s+/g, '');
             const modal = document.querySelector('dialog:modal') ?? document;
-            // A toolbar button has the same name as the tab that it opens. Prefer the tab once it exists.
-            const tabs = [...modal.querySelectorAll('[role=tab]')].map(tab => tab.textContent);
             return [...modal.querySelectorAll(arguments[0])]
-                .filter(e => !e.closest('.toolbar') || !tabs.includes(e.textContent))
                 .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[inert]'))
                 .filter(e => sources(e).map(plain).join('').includes(plain(arguments[1])))";
         let arguments = vec![role.candidates().into(), name.into()];

@@ -52,12 +52,13 @@ const INSTRUMENTATION: &str = r"
   };
 ";
 
-/// An init script that opens the event list and the space-time diagram, as if a returning user had left them open, so
-/// that tests can read them. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
+/// An init script that opens the event list, as if a returning user had left it open, so that tests can read it. It
+/// applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`], and only to windows in which
+/// the panel does not cover the stage.
 const OPEN_PANELS: &str = r"
   try {
-    if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
-      localStorage.setItem('paxos-panels', 'Events Diagram');
+    if (window === top && innerWidth > 860 && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
+      localStorage.setItem('paxos-panels', 'Events');
     }
   } catch {}
 ";

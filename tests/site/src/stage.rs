@@ -139,7 +139,7 @@ impl Page {
     pub async fn select_process(&self, process: &str) {
         self.record_action(format!("selects {process}"));
         // Close any open card, which might cover the process.
-        let close = "document.querySelector('.popover header button')?.click(); return null";
+        let close = "document.querySelector('.popover')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true })); return null";
         self.eval::<()>(close).await;
         let mut place = self.position_of(process).await;
         // The center of a proposer is its value field, so click the process's name instead, if it shows one.
@@ -147,9 +147,12 @@ impl Page {
         place = serde_json::from_value(self.eval_on_process(process, name).await).unwrap_or(place);
         self.tap(Pointer::Mouse, place).await;
         let what = format!("the card of {process} is open");
-        let remove = format!("Remove {process}");
-        self.wait_until(&what, async |page| page.has_button(&remove).await)
-            .await;
+        let is_open = "return document.querySelector('.popover') !== null
+            && document.querySelector('.process.selected')?.dataset.process === arguments[0]";
+        self.wait_until(&what, async |page| {
+            page.eval_with(is_open, vec![process.into()]).await
+        })
+        .await;
     }
 
     /// Returns the entries of the accessible list of messages in flight, sorted.
@@ -173,17 +176,62 @@ impl Page {
 
     /// Returns the rows of the event list up to the current time, in order.
     pub async fn events(&self) -> Vec<EventRow> {
-        self.eval(
+        self.eval_in_tab(
+            "Events",
             "return [...document.querySelectorAll('ol[aria-label=\"Events\"] > li:not(.ahead, .fold)')]
             .map(e => ({ text: e.textContent.replace(/\\s+/g, ' ').trim(), fact: e.dataset.fact ?? null }))",
         )
         .await
     }
 
+    /// Opens a tab of the panel, unless it is open.
+    pub async fn open_tab(&self, name: &str) {
+        self.record_action(format!("opens the tab {name}"));
+        let script = "if (document.querySelector('main')?.dataset.tab === arguments[0]) return true;
+            const views = [...document.querySelectorAll('.panel > .segments button')];
+            const view = views.find(button => button.textContent === arguments[0].replace('Events', 'History'));
+            const tab = document.getElementById(`tab-${arguments[0]}`) ?? document.getElementById('tab-Events');
+            if (view) view.click(); else if (tab?.getAttribute('aria-selected') === 'false') tab.click();
+            return false";
+        self.wait_until(&format!("the tab {name} is open"), async |page| {
+            page.eval_with(script, vec![name.into()]).await
+        })
+        .await;
+    }
+
+    /// Closes the panel, if it is open.
+    pub async fn close_panel(&self) {
+        let script = "document.querySelector('.sheet:not([hidden]) > header button')?.click();
+            return !document.querySelector('main[data-tab]')";
+        self.wait_until("the panel is closed", async |page| page.eval(script).await)
+            .await;
+    }
+
+    /// Evaluates a script with a tab of the sandbox open, and leaves the panel as it was.
+    async fn eval_in_tab<T: serde::de::DeserializeOwned>(&self, tab: &str, script: &str) -> T {
+        let shown = "const main = document.querySelector('main.builds');
+            return main && !document.querySelector('dialog:modal') ? main.dataset.tab ?? '' : null";
+        let before = match self.eval::<Option<String>>(shown).await {
+            Some(before) if before != tab => before,
+            _ => return self.eval(script).await,
+        };
+        self.open_tab(tab).await;
+        let result = self.eval(script).await;
+        if before.is_empty() {
+            self.close_panel().await;
+        } else {
+            self.open_tab(&before).await;
+        }
+        result
+    }
+
     /// Returns the labels of the branch buttons. A run gets a new branch whenever the user rewinds it and then acts.
     pub async fn branches(&self) -> Vec<String> {
-        let buttons = "[role=group][aria-label=Branches] button[aria-pressed]";
-        let texts = self.visible_texts(buttons).await.into_iter();
+        let script = "return [...document.querySelectorAll('[aria-label=Branches] button[aria-pressed]')].map(e => e.innerText)";
+        let texts = self
+            .eval_in_tab::<Vec<String>>("Diagram", script)
+            .await
+            .into_iter();
         let words = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
         texts.map(words).collect()
     }
@@ -249,7 +297,8 @@ impl Page {
 
     /// Returns the number of runs in the session.
     pub async fn run_count(&self) -> usize {
-        self.options("Run").await.len().max(1)
+        self.eval("return Number(document.querySelector('main').dataset.runs ?? 1)")
+            .await
     }
 
     /// Clicks Step, and waits until the event list has grown and playback has stopped.
@@ -286,7 +335,7 @@ impl Page {
         let script = format!(
             "const e = [...document.querySelectorAll('[data-process]')]
                 .find(e => e.dataset.process === arguments[0]);
-            return e ? {expression} : null"
+            return e && !e.closest('.gliding') ? {expression} : null"
         );
         let what = format!("process {process} is on the stage");
         self.wait_for(&what, async |page| {

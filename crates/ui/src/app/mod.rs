@@ -24,9 +24,9 @@
 //!
 //! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose` (the drawn messages have
 //! stopped moving), `data-chosen`, `data-learned`, `data-violation`, `data-beat` (the lesson's step), `data-asks` (a
-//! quiz question is open) and `data-presents` (presentation mode). A process has `data-process`, `data-roles` and
-//! `data-state`. A message in the picture has `data-flight`, and a message in a list has `data-message`, `data-from`
-//! and `data-to`.
+//! quiz question is open) and `data-presents` (presentation mode). `main` has `data-tab` and `data-runs`. A process has
+//! `data-process`, `data-roles` and `data-state`. A message in the picture has `data-flight`, and a message in a list
+//! has `data-message`, `data-from` and `data-to`.
 
 mod browser;
 mod compare;

@@ -65,8 +65,6 @@ pub struct HeaderParts {
     pub library: Draw,
     /// The menu's link to the code editor.
     pub edit_as_code: fn(&Page) -> Html,
-    /// The dialogs that are opened from the library.
-    pub more_dialogs: Draw,
     /// The accessible name of the Compare button.
     pub compare_label: &'static str,
     /// The part of Help that explains the protocol.

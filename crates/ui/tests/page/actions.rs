@@ -108,7 +108,7 @@ fn view(dice: &mut Dice, user: &User) -> ViewAction {
     let item = pick(dice, items);
     let (text, tool) = (
         pick(dice, ["", "set x 1", "cats"]),
-        pick(dice, [Tool::Drag, Tool::Partition]),
+        pick(dice, [Tool::Drag, Tool::Crash, Tool::Drop, Tool::Partition]),
     );
     pick(
         dice,

@@ -29,5 +29,6 @@ mod sandbox;
 mod seeds;
 mod text_and_notes;
 mod textbook;
+mod tools;
 mod undo;
 mod user;

@@ -27,7 +27,7 @@ fn text(user: &User) -> String {
 }
 
 fn type_text(user: &mut User, text: String, line: usize) {
-    user.act(Action::View(ViewAction::ShowText(true)));
+    user.act(Action::View(ViewAction::ShowTab(Tab::Text)));
     user.act(Action::Open(OpenAction::Edited(text, line)));
 }
 
@@ -49,12 +49,20 @@ fn add_note(user: &mut User, words: &str) {
     }
 }
 
+fn text_panel(is_open: bool) -> ViewAction {
+    if is_open {
+        ViewAction::ShowTab(Tab::Text)
+    } else {
+        ViewAction::ClosePanel
+    }
+}
+
 #[test]
 fn a_note_is_one_more_line_whether_text_is_open_or_closed() {
     for is_open in [true, false] {
         let mut user = open(EXAMPLE);
         user.act(Action::Lesson(user.page.jump_to_line(4).unwrap()));
-        user.act(Action::View(ViewAction::ShowText(is_open)));
+        user.act(Action::View(text_panel(is_open)));
         add_note(&mut user, "Three promises.");
         let text = text(&user);
         let mut lines = Vec::from_iter(text.lines());
@@ -109,7 +117,7 @@ fn notes_stay_with_their_actions_after_an_earlier_crash_or_another_rule() {
 #[test]
 fn what_happens_after_the_last_note_is_published_with_captions() {
     let mut user = open(EXAMPLE);
-    user.act(Action::View(ViewAction::ShowText(false)));
+    user.act(Action::View(ViewAction::ClosePanel));
     user.act(Action::Time(TimeAction::RunTo(Millis(1_000))));
     add_note(&mut user, "The end.");
     user.crash("S2");
@@ -124,7 +132,7 @@ fn what_happens_after_the_last_note_is_published_with_captions() {
 fn a_new_note_does_not_replace_a_typed_one() {
     let mut user = open(EXAMPLE);
     user.act(Action::Lesson(user.page.jump_to_line(5).unwrap()));
-    user.act(Action::View(ViewAction::ShowText(false)));
+    user.act(Action::View(ViewAction::ClosePanel));
     user.act(Action::Narrate(NarrateAction::Add));
     user.act(Action::Narrate(NarrateAction::SetText(
         user.page.notes.selected.unwrap(),
@@ -162,7 +170,7 @@ fn no_sequence_of_edits_loses_a_word() {
                     add_note(&mut user, &word);
                     words.push(word);
                 }
-                5 => user.act(Action::View(ViewAction::ShowText(dice.below(2) == 0))),
+                5 => user.act(Action::View(text_panel(dice.below(2) == 0))),
                 6 => user.act(Action::Time(TimeAction::RunTo(Millis(dice.below(500))))),
                 7 => user.act(Action::Delivery(DeliveryAction::Manual)),
                 8 => user.crash(["S1", "S2"][dice.below(2) as usize]),

@@ -206,7 +206,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         is_lesson(lesson_number("late-proposer")).await;
         page.go_to_step(7).await;
         wait_for_note(&page, 6).await;
-        page.click_button("Diagram").await;
+        page.open_tab("Diagram").await;
         page.wait_until("the diagram is open", async |page| {
             page.eval("return document.querySelector('svg.diagram text') !== null")
                 .await
@@ -253,7 +253,7 @@ fn learner_view_hides_a_vote_until_the_learner_receives_it() {
         let all: String = page.eval(label_script).await;
         assert!(all.contains("voted “Hello”"), "{all}");
         page.select_process("L").await;
-        page.click_button("See what L knows").await;
+        page.click_button("What L knows").await;
         page.wait_until("C's vote is not seen", async |page| {
             !page.eval::<String>(label_script).await.contains("voted")
         })

@@ -97,7 +97,7 @@ fn chaos_injects_faults_after_a_switch_of_protocol() {
         )
         .await;
         assert!(!page.has_button("Stop chaos").await);
-        page.click_in_menu("More", "Chaos").await;
+        page.click_button("Chaos").await;
         page.button("Stop chaos").await;
     });
 }

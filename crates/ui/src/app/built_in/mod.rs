@@ -55,7 +55,6 @@ impl HasParts for Page {
             brand: navigation::brand,
             library: lessons::library::library,
             edit_as_code: navigation::edit_as_code,
-            more_dialogs: |_, _| yew::Html::default(),
             compare_label: mark!("Compare: the same run with and without a rule"),
             explanation: shell::protocol_help::explanation,
             checks_help: shell::protocol_help::checks_help,

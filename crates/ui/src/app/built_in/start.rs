@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::lessons::challenges::challenges_dialog;
 use super::session::autosave::use_autosave;
 use super::session::browser_history::{current_entry, use_browser_history};
 use super::session::progress::seen;
@@ -60,9 +61,11 @@ pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras
     use_links(page);
     let demo = use_front(page.screen == Screen::Front, &dispatch);
     use_browser_history(page, page.embed.is_none() && !wanted.framed);
-    let trace_dialog = (!page.teaching.presents).then(|| trace_dialog(page, &dispatch));
+    let dialogs = (!page.teaching.presents).then(
+        || html! { <>{ trace_dialog(page, &dispatch) }{ challenges_dialog(page, &dispatch) }</> },
+    );
     Extras {
-        after: html! { <>{ demo }{ trace_dialog }{ seen(page) }</> },
+        after: html! { <>{ demo }{ dialogs }{ seen(page) }</> },
         ..Extras::default()
     }
 }

@@ -140,6 +140,7 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
         let is_stop = is_open || open.is_none() && index == 0;
         html! {
             <button key={tab.name()} type="button" role="tab" id={format!("tab-{}", tab.name())} aria-controls="tab-panel"
+                aria-label={(tab == Tab::Check).then(|| t!("opens English" @ "Check every schedule"))}
                 aria-selected={is_open.to_string()} tabindex={if is_stop { "0" } else { "-1" }}
                 onclick={press(dispatch, Action::View(toggle), None)} {onkeydown}>{ translate(tab.name()) }</button>
         }

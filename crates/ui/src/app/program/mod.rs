@@ -57,7 +57,6 @@ impl HasParts for Page {
             brand: site_links::brand,
             library: library::library,
             edit_as_code: |_| Html::default(),
-            more_dialogs: |_, _| Html::default(),
             compare_label: "Compare: the same run with the code that last passed",
             explanation: help::explanation,
             checks_help: help::checks_help,

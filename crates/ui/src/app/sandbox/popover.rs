@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -19,9 +20,15 @@ use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 /// The gap between the card and the selected item, and between the card and the edge of the window, in pixels.
 const GAP: f64 = 10.0;
 
-/// Draws the card, if something is selected. `anchor` is the selection's area on the stage, and `has_fields`
-/// says that values are typed on the stage.
-pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>, has_fields: bool) -> Html {
+/// The areas of the selected item and of all processes, on the stage.
+#[derive(Clone, PartialEq)]
+pub struct Anchor {
+    pub item: Area,
+    pub processes: Vec<Area>,
+}
+
+/// Draws the bar, if something is selected. `has_fields` says that values are typed on the stage.
+pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Anchor>, has_fields: bool) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
     let Some(item) = page.stage.selected.filter(|_| is_shown) else {
         return Html::default();
@@ -37,7 +44,7 @@ pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>, has_field
 
 #[derive(Properties, PartialEq)]
 struct PopoverProps {
-    anchor: Option<Area>,
+    anchor: Option<Anchor>,
     card: Html,
     dispatch: Dispatch,
 }
@@ -46,26 +53,28 @@ struct PopoverProps {
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
     let node = use_node_ref();
-    let anchor = props.anchor;
+    let anchor = props.anchor.clone();
     let position = {
         let node = node.clone();
         Rc::new(move || {
             node.cast::<HtmlElement>()
-                .and_then(|card| place(&card, anchor))
+                .and_then(|card| place(&card, anchor.as_ref()))
         })
     };
     {
-        let position = position.clone();
+        let (position, node) = (position.clone(), node.clone());
         use_effect(move || {
             position();
+            // The event of a section that opens does not bubble.
+            let capture = EventListenerOptions::run_in_capture_phase();
+            let listener = node.get().map(|bar| {
+                EventListener::new_with_options(&bar, "toggle", capture, move |_| _ = position())
+            });
+            move || drop(listener)
         });
     }
     // Runs after a key or a click that may close the card. If the card closes, the focus goes to the stage or, for a
     // keyboard user, back to the selected item.
-    let ontoggle = {
-        let position = position.clone();
-        Callback::from(move |_: Event| _ = position())
-    };
     let after = Rc::new(move |by_keys: bool| {
         let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
         // The node of a message is replaced when it loses the selection, so remember its id.
@@ -102,40 +111,28 @@ fn Popover(props: &PopoverProps) -> Html {
             after(event.detail() == 0);
         }
     });
-    html! { <div ref={node} class="popover" {onkeydown} {onclick} {ontoggle}>{ props.card.clone() }</div> }
+    html! { <div ref={node} class="popover" {onkeydown} {onclick}>{ props.card.clone() }</div> }
 }
 
-/// Puts the bar above the selected item, or below it if there is no room. An `Area` is a center with half a width and
-/// half a height.
-fn place(bar: &HtmlElement, anchor: Option<Area>) -> Option<()> {
+/// Puts the bar next to the selected item, where it hides the least. Without an anchor, it stays where it is.
+fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
     let stage = find::<Element>("svg.stage")?.get_bounding_client_rect();
-    let middle = Area {
-        at: Point {
-            x: stage.width() / 2.0,
-            y: stage.height() / 2.0,
-        },
-        w: 0.0,
-        h: 0.0,
-    };
-    let Area { at, h, .. } = anchor.unwrap_or(middle);
-    let (x, y) = (stage.left() + at.x, stage.top() + at.y);
-    let (width, height) = window_size();
     let (wide, high) = (
         f64::from(bar.offset_width()),
         f64::from(bar.offset_height()),
     );
-    let left = within(
-        x - wide / 2.0,
-        GAP,
-        stage.right().max(wide + 2.0 * GAP).min(width) - wide - GAP,
-    );
-    let above = y - h - GAP - high;
-    let top = if above >= stage.top().max(0.0) {
-        above
-    } else {
-        y + h + GAP
+    let Some(Anchor { item, processes }) = anchor else {
+        return Some(());
     };
-    let top = within(top, GAP, height - high - GAP);
+    let at = least_covering(
+        *item,
+        (wide / 2.0, high / 2.0),
+        (stage.width(), stage.height()),
+        processes,
+    );
+    let (width, height) = window_size();
+    let left = within(stage.left() + at.x - wide / 2.0, GAP, width - wide - GAP);
+    let top = within(stage.top() + at.y - high / 2.0, GAP, height - high - GAP);
     set_lengths(bar, &[("left", left), ("top", top)]);
     // The rest opens on the side of the bar that has more room, and scrolls if that is too little.
     if let Some(rest) = find::<HtmlElement>(".popover .rest[open] > div") {
@@ -156,4 +153,35 @@ fn place(bar: &HtmlElement, anchor: Option<Area>) -> Option<()> {
         );
     }
     Some(())
+}
+
+/// Returns the center of a box with this half width and half height: above, below or beside `item`, wherever it covers
+/// the least of the processes and stays on the stage.
+fn least_covering(
+    item: Area,
+    (w, h): (f64, f64),
+    (width, height): (f64, f64),
+    processes: &[Area],
+) -> Point {
+    let (across, down) = (item.w + GAP + w, item.h + GAP + h);
+    let areas = [(0.0, -down), (0.0, down), (across, 0.0), (-across, 0.0)].map(|(dx, dy)| Area {
+        at: Point {
+            x: within(item.at.x + dx, w + GAP, width - w - GAP),
+            y: within(item.at.y + dy, h, height - h),
+        },
+        w,
+        h,
+    });
+    // Covering the item itself is worst.
+    let cost = |area: &Area| {
+        8.0 * area.covers(&item)
+            + processes
+                .iter()
+                .map(|other| area.covers(other))
+                .sum::<f64>()
+    };
+    let best = areas
+        .iter()
+        .min_by(|one, other| cost(one).total_cmp(&cost(other)));
+    best.map_or(item.at, |area| area.at)
 }

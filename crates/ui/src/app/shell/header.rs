@@ -44,7 +44,6 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
                     { site_items(page, dispatch, theme) }
                 </Menu>
                 { author(page, dispatch, false) }
-                { (PARTS.header.more_dialogs)(page, dispatch) }
             </header>
         }
     })

@@ -95,7 +95,7 @@ fn App(props: &AppProps) -> Html {
         <>
             { header(&snapshot, &dispatch, wanted.theme) }
             { before }
-            <main class={screen_classes(&snapshot)} data-tab={snapshot.tab().map(Tab::name)}>
+            <main class={screen_classes(&snapshot)} data-tab={snapshot.tab().map(Tab::name)} data-runs={snapshot.session.borrow().runs().len().to_string()}>
                 if builds { { dock(&snapshot, &dispatch, &svg) } }
                 { theatre(&snapshot, &dispatch, stage, place) }
                 <div class="bottom">

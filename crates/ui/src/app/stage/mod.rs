@@ -34,7 +34,7 @@ use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::{Flight, Painter};
-use crate::app::sandbox::popover::popover;
+use crate::app::sandbox::popover::{Anchor, popover};
 use crate::app::sandbox::process_keys::act;
 use crate::app::widgets::drawing::markup;
 use crate::view::area::Area;
@@ -133,7 +133,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
     let motion = motion(page, run, &scene, &moment, placement, retries);
-    let anchor = anchor(page.stage.selected, figures, &motion.flights);
+    let anchor = anchor(page.stage.selected, figures, &motion.flights).map(|item| Anchor {
+        item,
+        processes: figures.iter().copied().map(Area::around).collect(),
+    });
     let held = drag.gestures(&positions);
     let listeners = Listeners {
         processes: held.clone(),

@@ -17,7 +17,7 @@ use crate::app::lessons::card::next_lesson;
 use crate::app::state::{
     Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page,
 };
-use crate::app::widgets::dialog::dialog;
+use crate::app::widgets::dialog::hidden_dialog;
 
 /// The storage key of the solved challenges.
 const STORAGE_KEY: &str = "paxos-goals";
@@ -187,9 +187,9 @@ fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) 
     }
 }
 
-/// Draws the Challenges dialog and its button.
+/// Draws the Challenges dialog, which the library opens.
 pub fn challenges_dialog(page: &Page, dispatch: &Dispatch) -> Html {
-    dialog(Dialog::Challenges, None, page, dispatch, || {
+    hidden_dialog(Dialog::Challenges, page, dispatch, || {
         challenge_list(page, dispatch)
     })
 }

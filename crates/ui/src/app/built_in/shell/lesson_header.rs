@@ -7,7 +7,6 @@ use crate::app::built_in::lessons::library::{lessons_button, shown_title};
 use crate::app::built_in::navigation::brand;
 use crate::app::embed::author;
 use crate::app::lessons::quiz::quiz_switch;
-use crate::app::parts::PARTS;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
@@ -57,7 +56,6 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
                 { site_items(page, dispatch, theme) }
             </Menu>
             { author(page, dispatch, false) }
-            { (PARTS.header.more_dialogs)(page, dispatch) }
         </header>
     }
 }
