@@ -4,6 +4,7 @@ use web_sys::Node;
 use yew::prelude::*;
 
 use crate::app::browser::dom::find;
+use crate::app::widgets::icon::icon;
 
 thread_local! {
     static SWITCH: Option<Node> = find::<Node>("#front .language").and_then(|it| it.clone_node_with_deep(true).ok());
@@ -14,5 +15,7 @@ pub fn language_switch() -> Html {
     let switch = SWITCH
         .with(Clone::clone)
         .filter(|_| !cfg!(feature = "programs"));
-    switch.map(Html::VRef).unwrap_or_default()
+    html! {
+        if let Some(switch) = switch { <div class="language-item">{ icon(icondata_lu::LuLanguages) }{ Html::VRef(switch) }</div> }
+    }
 }

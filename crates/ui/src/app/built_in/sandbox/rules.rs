@@ -7,13 +7,10 @@
 use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
-use crate::app::browser::dom::find;
 use crate::app::browser::focus::focus_stage;
 use crate::app::rich_text::with_space;
 use crate::app::state::Suggestion;
-use crate::app::state::{
-    Action, ClusterAction, CompareAction, Dispatch, Page, Tab, TimeAction, ViewAction,
-};
+use crate::app::state::{Action, ClusterAction, CompareAction, Dispatch, Page, TimeAction};
 use crate::app::widgets::buttons::button;
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
