@@ -7,7 +7,7 @@
 //! - The *plane* is the 1000 × 600 coordinate system in which a scenario stores its processes' positions. A
 //!   [`frame::Frame`] maps the plane to the stage.
 //! - A process is drawn as a *card* that lists its state, as a small shape in a *crowd* if cards do not fit, or as a
-//!   circle in a *ring* of Multi-Paxos servers. A process's *figure* is its center and its outline.
+//!   card or circle in a *ring* of Multi-Paxos servers. A process's *figure* is its center and its outline.
 //! - The *space-time diagram* has a horizontal *lane* for each process, and a line for each message.
 //!
 //! # Layout of the source

@@ -246,7 +246,8 @@ impl Described for Any {
             Some(rival) => vec![&all[0], rival],
             None => Vec::from_iter(marked),
         };
-        let labeled = |quorum: &PartialQuorum| (quorum.clone(), outlines::label(names, quorum));
+        let labeled =
+            |quorum: &PartialQuorum| (quorum.clone(), outlines::label(names, quorum, it.frame));
         quorums.into_iter().map(labeled).collect()
     }
 

@@ -85,7 +85,7 @@ pub fn outlines(
             false => OutlineKind::Forming,
         };
         let members = quorum.members.iter().map(|id| figures[usize::from(id.0)]);
-        let tag = Tag::new(label(names, quorum), index, kind);
+        let tag = Tag::new(label(names, quorum, frame), index, kind);
         let tag = tag.beside(&Vec::from_iter(members), frame, &taken);
         taken.extend(tag.as_ref().map(|tag| tag.area));
         drawn.push(outline(&all[..index], quorum, kind, figures));
@@ -154,7 +154,7 @@ pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
 }
 
 /// Returns the text of a quorum's label.
-pub(crate) fn label(names: &Names, quorum: &PartialQuorum) -> String {
+pub(crate) fn label(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String {
     let value = match quorum.value {
         Some(value) if quorum.chosen => names.value_text(value),
         _ => return progress_text(names, quorum),
@@ -162,10 +162,12 @@ pub(crate) fn label(names: &Names, quorum: &PartialQuorum) -> String {
     if quorum.ballot.is_none() {
         return t!("{value} is chosen");
     }
-    t!(
-        "{value} chosen in {ballot}",
-        ballot = names.ballot_text(quorum.ballot)
-    )
+    let ballot = names.ballot_text(quorum.ballot);
+    // On a phone, two labels must fit side by side.
+    if frame.compact() {
+        return t!("a chosen value" @ "{value} in {ballot}");
+    }
+    t!("{value} chosen in {ballot}")
 }
 
 impl Tag {

@@ -20,6 +20,8 @@ const HALF_HEIGHT: f64 = 8.0;
 const HALF_WIDTH: f64 = 16.0;
 /// The magnification of the sign on the divider.
 const DIVIDER_SCALE: f64 = 1.5;
+/// The distance between the positions that are tried for it.
+const STEP: f64 = 4.0;
 
 /// The sign of a partition.
 pub struct Sign {
@@ -59,8 +61,9 @@ fn on_divider(
     frame: Frame,
 ) -> Option<Sign> {
     let half = HALF_HEIGHT * DIVIDER_SCALE;
-    let step = 2.0 * half / length(end.x - start.x, end.y - start.y);
-    let shares = (1..8).flat_map(|count| [1.0 - step * f64::from(count), step * f64::from(count)]);
+    let long = length(end.x - start.x, end.y - start.y);
+    let distances = (0..40).map(|step| (half + STEP * f64::from(step + 1)) / long);
+    let shares = distances.flat_map(|share| [1.0 - share, share]);
     let mut areas = shares.map(|share| Area {
         at: Way { start, end }.at(share),
         w: half,

@@ -2,7 +2,7 @@
 //! previous scene.
 //!
 //! The *stage* is the area in which the scene is drawn. A *card* is a box that lists a process's state, and Multi-Paxos
-//! servers stand in a *ring* instead.
+//! servers stand in a *ring*.
 
 use std::rc::Rc;
 use std::sync::Arc;

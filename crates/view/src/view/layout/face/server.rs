@@ -186,7 +186,9 @@ impl ServerCard {
         let kind = if has_fault { "fault" } else { "detail" };
         let label = if let Some(detail) = fitting(details, beside) {
             (kind, Some(detail))
-        } else if let Some(detail) = fitting(details, room + GAP) && has_fault {
+        } else if let Some(detail) = fitting(details, room + GAP)
+            && has_fault
+        {
             value = None;
             (kind, Some(detail))
         } else {

@@ -1,7 +1,7 @@
 //! Describes Multi-Paxos servers and clients as `Node`s, the form in which the drawing code sees a process.
 
 use crate::base::i18n::translate;
-use crate::base::{Phrase, ProcessId, Token, phrase, t, tp};
+use crate::base::{Ballot, Phrase, ProcessId, Token, phrase, t, tp};
 use crate::protocol::multi::{self, Phase};
 use crate::simulation::{Cluster, Names};
 use crate::view::face::parts::Tint;
@@ -19,7 +19,15 @@ pub fn node(
 ) -> Option<Node> {
     let status = Status::of(cluster, id, viewer)?;
     let mut node = of_status(names, &status);
-    let leader = cluster.process(id)?.node.multi()?.leader.as_ref();
+    let state = cluster.process(id)?.node.multi()?;
+    // A promise survives a crash, so it can still be read.
+    if status.role == Role::Down && viewer.is_none() {
+        node.term = state
+            .acceptor
+            .as_ref()
+            .map(|acceptor| term(names, acceptor.promised()));
+    }
+    let leader = state.leader.as_ref();
     // For a candidate, list the acceptors that have promised. The mere count remains as a shorter alternative.
     if let Some(Phase::Preparing { promised_by, .. }) = leader.map(|its| its.phase())
         && status.role == Role::Candidate
@@ -40,12 +48,14 @@ pub fn node(
     Some(node)
 }
 
+fn term(names: &Names, ballot: Option<Ballot>) -> Field {
+    let content = ballot.map(|ballot| (Tint::Ballot(ballot), ballot_texts(names, ballot)));
+    Field::new(t!("on a server’s card" @ "ballot"), content)
+}
+
 pub fn of_status(names: &Names, status: &Status) -> Node {
     let leads = status.role == Role::Leader;
     let tint = status.ballot.map_or(Tint::Nobody, Tint::Ballot);
-    let ballot = status
-        .ballot
-        .map(|ballot| (tint, ballot_texts(names, ballot)));
     let badges = [
         leads.then_some(Badge::Leader),
         status.is_stale().then_some(Badge::Stale),
@@ -55,8 +65,7 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
         role: Some(status.role.name()),
         activity: vec![status.title(names), phrase![translate(status.role.name())]],
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
-        term: (status.role != Role::Down)
-            .then(|| Field::new(t!("on a server’s card" @ "ballot"), ballot)),
+        term: (status.role != Role::Down).then(|| term(names, status.ballot)),
         badges: badges.into_iter().flatten().collect(),
         ..Node::default()
     };
