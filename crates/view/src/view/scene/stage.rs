@@ -157,24 +157,7 @@ impl<P: Described> Stage<P> {
     /// Builds the scene of a moment.
     pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
         let Placement { frame, figures, .. } = placement;
-        // In a ring, a process's cache key is its description, which already has the values as text. So skip the list
-        // of values, which for a replicated log is too long to compare.
-        let values = if frame.has_ring() {
-            &[]
-        } else {
-            moment.cluster.values()
-        };
-        // Adding a value changes no existing drawing, so the cache stays valid.
-        match &mut self.shared {
-            Some((known, texts)) if *known == frame && values.starts_with(texts) => {
-                texts.extend_from_slice(&values[texts.len()..]);
-            }
-            _ => {
-                *self = Self::default();
-                self.shared = Some((frame, values.to_vec()));
-            }
-        }
-        self.processes.resize_with(figures.len(), || None);
+        self.prepare_cache(moment, placement);
         let ids = moment.cluster.processes().map(|(id, _)| id);
         let ids: Vec<_> = ids.filter(|id| placement.is_on_stage(*id)).collect();
 
@@ -237,6 +220,28 @@ impl<P: Described> Stage<P> {
             outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
             wall: network.wall,
         }
+    }
+
+    /// Drops the cached drawings if the frame or the values have changed.
+    fn prepare_cache(&mut self, moment: &Moment<P>, Placement { frame, figures, .. }: Placement) {
+        // In a ring, a process's cache key is its description, which already has the values as text. So skip the list
+        // of values, which for a replicated log is too long to compare.
+        let values = if frame.has_ring() {
+            &[]
+        } else {
+            moment.cluster.values()
+        };
+        // Adding a value changes no existing drawing, so the cache stays valid.
+        match &mut self.shared {
+            Some((known, texts)) if *known == frame && values.starts_with(texts) => {
+                texts.extend_from_slice(&values[texts.len()..]);
+            }
+            _ => {
+                *self = Self::default();
+                self.shared = Some((frame, values.to_vec()));
+            }
+        }
+        self.processes.resize_with(figures.len(), || None);
     }
 
     fn network(
