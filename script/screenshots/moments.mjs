@@ -69,10 +69,8 @@ async function liveCluster(visit) {
 /** @param {Visit} visit */
 async function counterexample(visit) {
   await visit.open('?scenario=quorums-that-do-not-meet');
-  await visit.page
-    .getByRole('button', { name: 'Check every schedule', includeHidden: true })
-    .first()
-    .dispatchEvent('click');
+  if ((await visit.page.locator('.builds').count()) === 0) await visit.click('Open in sandbox');
+  await visit.panel('Check every schedule');
   await visit.click('Check');
   await visit.click('Play it');
   await visit.wait(8_000);
@@ -111,14 +109,13 @@ const chart = (scenario, view) => async visit => {
 
 async function chartInPage(/** @type {Visit} */ visit) {
   await asText(visit);
-  const isInMenu = (await visit.page.getByRole('button', { name: 'Diagram' }).count()) === 0;
-  if (isInMenu) await visit.click('More');
-  await visit.click('Diagram');
+  await visit.panel('Diagram');
   await visit.until(visit.page.locator('paxos-diagram svg').last(), 50);
 }
 
 async function byBroadcast(/** @type {Visit} */ visit) {
   await visit.enter('five servers');
+  if ((await visit.page.locator('.acts').count()) === 0) await visit.click('Manual delivery');
   for (const name of [/^S1 proposes/, /Prepare to all/, /Accept to S3/, /^S5 proposes/, /Prepare to S3/])
     await visit.click(name);
   await visit.wait(1_000);
@@ -127,6 +124,74 @@ async function byBroadcast(/** @type {Visit} */ visit) {
 async function asText(/** @type {Visit} */ visit) {
   await visit.enter('Put a run in your post');
   await visit.play(4_400);
+}
+
+/** @type {(visit: Visit, name: string) => any} */
+const card = (visit, name) => visit.page.locator(`[data-process=${name}]`);
+
+/** @type {(visit: Visit, across: number, down: number) => Promise<{ x: number, y: number }>} */
+async function onStage(visit, across, down) {
+  const { x, y, width, height } = await visit.page.locator('svg.stage').boundingBox();
+  return { x: x + across * width, y: y + down * height };
+}
+
+async function placing(/** @type {Visit} */ visit) {
+  await visit.enter('Let me build');
+  const button = visit.page.getByRole('button', { name: 'Add acceptor' });
+  await visit.hold(await visit.center(button), await onStage(visit, 0.35, 0.33));
+}
+
+async function moving(/** @type {Visit} */ visit) {
+  await visit.enter('Let me build');
+  await visit.hold(await visit.center(card(visit, 'B')), await onStage(visit, 0.38, 0.38));
+}
+
+async function duel(/** @type {Visit} */ visit) {
+  await inSandbox(FIVE_ACCEPTORS)(visit);
+  await visit.click('Pause');
+}
+
+async function selected(/** @type {Visit} */ visit) {
+  await duel(visit);
+  await visit.hold(await visit.center(card(visit, 'B')));
+  await visit.lift();
+}
+
+/** Picks a tool for faults. A site without that tool shows the selection, which has the same action. */
+const aiming = (/** @type {string} */ tool) => async (/** @type {Visit} */ visit) => {
+  await visit.paste(FIVE_ACCEPTORS);
+  const hasTool = (await visit.page.getByRole('button', { name: tool, exact: true }).count()) > 0;
+  if (!hasTool) return selected(visit);
+  await visit.play(3_000);
+  return visit.click(tool);
+};
+
+async function cutting(/** @type {Visit} */ visit) {
+  await duel(visit);
+  await visit.click('Partition');
+  const isUpright = visit.page.viewportSize().width < 500;
+  const ends = isUpright ? [0.45, 0.03, 0.38, 0.8] : [0.02, 0.48, 0.8, 0.4];
+  await visit.hold(await onStage(visit, ends[0], ends[1]), await onStage(visit, ends[2], ends[3]));
+}
+
+async function partitioned(/** @type {Visit} */ visit) {
+  await cutting(visit);
+  await visit.lift();
+  await visit.play(2_000);
+}
+
+/** @type {(open: (visit: Visit) => Promise<void>) => (visit: Visit) => Promise<void>} */
+const overDuel = open => async visit => {
+  await duel(visit);
+  await open(visit);
+  await visit.wait(500);
+};
+
+async function twoValues(/** @type {Visit} */ visit) {
+  const script = [FIVE_ACCEPTORS.script[0], { ...FIVE_ACCEPTORS.script[1], at: 400 }];
+  const scenario = { ...FIVE_ACCEPTORS, script, rules: { break: ['own-value-always'] } };
+  await visit.paste(scenario);
+  await visit.play(60_000);
 }
 
 /** @type {(scenario: object) => (visit: any) => Promise<void>} */
@@ -146,6 +211,17 @@ const TABLE = [
   ['lesson-replace', ['desktop', 'phone-dark'], lesson('log-replace', 2)],
   ['lesson-lease', ['desktop'], lesson('log-lease', 3)],
   ['sandbox', ['desktop'], visit => visit.enter('Let me build')],
+  ['placing', ['desktop', 'phone'], placing],
+  ['moving', ['desktop-dark', 'phone'], moving],
+  ['selected', ['desktop', 'phone-dark'], selected],
+  ['aiming-crash', ['desktop', 'phone'], aiming('Crash')],
+  ['aiming-drop', ['desktop-dark', 'phone'], aiming('Drop')],
+  ['cutting', ['desktop', 'phone'], cutting],
+  ['partitioned', ['desktop', 'phone-dark'], partitioned],
+  ['two-values', ['desktop', 'phone'], twoValues],
+  ['rules', ['desktop', 'phone'], overDuel(visit => visit.panel('Rules'))],
+  ['menu', ['desktop'], overDuel(visit => visit.click('More'))],
+  ['share', ['desktop', 'phone-dark'], overDuel(visit => visit.click('Share'))],
   ['five-acceptors', ['desktop', 'column-dark', 'phone'], inSandbox(FIVE_ACCEPTORS)],
   ['five-servers', ['desktop-dark', 'phone'], inSandbox(FIVE_SERVERS)],
   ['manual-delivery', ['desktop', 'phone-dark'], inSandbox(MANUAL)],

@@ -16,6 +16,8 @@ export const SCREENS = {
   phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
 };
 
+/** @typedef {{ x: number, y: number }} Point */
+
 export class Visit {
   /**
    * @param {any} page a Playwright page in a context of its own
@@ -24,6 +26,8 @@ export class Visit {
   constructor(page, site) {
     this.page = page;
     this.site = site;
+    /** @type {(() => Promise<void>) | undefined} Ends the gesture in progress. */
+    this.release = undefined;
   }
 
   async start() {
@@ -90,6 +94,50 @@ export class Visit {
     await this.wait(100);
   }
 
+  /** Opens a panel. Before it had tabs for all, some were in the menu. */
+  async panel(/** @type {string | RegExp} */ name) {
+    const opener = this.page.getByRole('tab', { name }).or(this.page.getByRole('button', { name })).first();
+    if ((await opener.count()) === 0) await this.click('More');
+    await opener.click();
+    await this.wait(400);
+  }
+
+  /** Returns the center of the first element that a locator matches. */
+  async center(/** @type {any} */ locator) {
+    const { x, y, width, height } = await locator.first().boundingBox();
+    return { x: x + width / 2, y: y + height / 2 };
+  }
+
+  /**
+   * Presses the mouse, or on a phone a finger, and moves it. It stays down until `lift`.
+   * @param {Point} from
+   * @param {Point} to
+   */
+  async hold(from, to = from) {
+    const STEPS = 4;
+    const hasTouch = await this.page.evaluate(() => navigator.maxTouchPoints > 0);
+    const session = await this.page.context().newCDPSession(this.page);
+    /** @type {(types: string[], at: Point) => Promise<void>} */
+    const send = ([touch, mouse], at) =>
+      hasTouch
+        ? session.send('Input.dispatchTouchEvent', { type: touch, touchPoints: touch === 'touchEnd' ? [] : [at] })
+        : session.send('Input.dispatchMouseEvent', { type: mouse, ...at, button: 'left', buttons: 1, clickCount: 1 });
+    await send(['touchStart', 'mousePressed'], from);
+    for (let step = 1; step <= STEPS; step += 1) {
+      const share = step / STEPS;
+      const at = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+      await send(['touchMove', 'mouseMoved'], at);
+      await this.wait(32);
+    }
+    this.release = () => send(['touchEnd', 'mouseReleased'], to);
+  }
+
+  async lift() {
+    await this.release?.();
+    this.release = undefined;
+    await this.wait(400);
+  }
+
   async play(/** @type {number} */ millis, within = this.page) {
     await this.click('Play', within);
     await this.wait(millis);
@@ -125,7 +173,7 @@ export class Visit {
 
   /** Returns a PNG. The clock does not control CSS animations, so each is stopped at a fixed time. */
   async screenshot() {
-    await this.page.mouse.move(0, 0);
+    if (!this.release) await this.page.mouse.move(0, 0);
     for (const frame of this.page.frames()) {
       await frame.evaluate(() => {
         const roots = [document, ...[...document.querySelectorAll('*')].flatMap(element => element.shadowRoot ?? [])];

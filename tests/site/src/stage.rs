@@ -185,7 +185,7 @@ impl Page {
     }
 
     /// Opens a tab of the panel, unless it is open.
-    pub async fn open_tab(&self, name: &str) {
+    pub async fn show_tab(&self, name: &str) {
         self.record_action(format!("opens the tab {name}"));
         let script = "if (document.querySelector('main')?.dataset.tab === arguments[0]) return true;
             const views = [...document.querySelectorAll('.panel > .segments button')];
@@ -215,12 +215,12 @@ impl Page {
             Some(before) if before != tab => before,
             _ => return self.eval(script).await,
         };
-        self.open_tab(tab).await;
+        self.show_tab(tab).await;
         let result = self.eval(script).await;
         if before.is_empty() {
             self.close_panel().await;
         } else {
-            self.open_tab(&before).await;
+            self.show_tab(&before).await;
         }
         result
     }

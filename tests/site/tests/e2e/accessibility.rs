@@ -411,9 +411,9 @@ async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32))
         page.click_button(tab).await;
         look("with another tab").await;
     }
-    page.open_tab("Settings").await;
+    page.show_tab("Settings").await;
     look("with a card").await;
-    page.open_tab("Settings").await;
+    page.show_tab("Settings").await;
 
     page.play_until_learned("Hello").await;
     look("when the value is learned").await;
@@ -479,7 +479,7 @@ fn axe_passes_on_counterexamples_and_error_states() {
         page.set_viewport(DESKTOP.0, DESKTOP.1).await;
         page.emulate_media("prefers-color-scheme", "light").await;
         page.open("?scenario=accept-keeps-promise&speed=50").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.select_option("Ballots", 3).await;
         page.click_button("Check").await;
         wait_for_check(&page, "violated").await;
@@ -496,7 +496,7 @@ fn axe_passes_on_counterexamples_and_error_states() {
 
         page.open("?scenario=late-proposer").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
         assert_accessible(&page, "the card of a message").await;
         page.click_button("Scenarios: A late proposer adopts the chosen value")

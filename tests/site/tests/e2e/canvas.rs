@@ -299,7 +299,7 @@ fn panels_open_on_demand_stay_open_beside_a_card_and_are_remembered() {
         page.open("").await;
         wait_for_js(&page, "all panels are open again", all).await;
         page.click_button("Close the details").await;
-        page.open_tab("Diagram").await;
+        page.show_tab("Diagram").await;
         page.open("?scenario=duel").await;
         wait_for_js(
             &page,

@@ -11,7 +11,7 @@ use crate::model_checker::wait_for_check;
 /// title `question`.
 async fn open_query(page: &Page, query: &str, question: &str) {
     page.open(query).await;
-    page.open_tab("Check").await;
+    page.show_tab("Check").await;
     let unfold = "const all = [...document.querySelectorAll('.asks > summary')];
         const one = all.find(summary => summary.innerText === arguments[0]);
         one?.click(); return one !== undefined;";

@@ -207,7 +207,7 @@ fn events_lists_the_output_of_top_level_code() {
         let page = open(page, "first-vote").await;
         edit(&page, Some(""), "console.log('boot', me);").await;
         wait_for_text(&page, ".console", "boot").await;
-        page.open_tab("Events").await;
+        page.show_tab("Events").await;
         wait_for_text(&page, ".log samp", "A: boot A\nB: boot B").await;
     });
 }
@@ -408,7 +408,7 @@ fn phone_links_to_the_editor_and_shows_code_and_run_separately() {
         );
         assert_eq!(page.axe_violations().await, [""; 0]);
 
-        page.open_tab("Diagram").await;
+        page.show_tab("Diagram").await;
         let is_roomy =
             "const box = document.querySelector('paxos-diagram')?.getBoundingClientRect();
             const controls = document.querySelector('.controls').getBoundingClientRect();
@@ -514,7 +514,7 @@ fn share_offers_the_counterexample_and_escape_closes_the_settings() {
         assert_eq!(page.focused_name().await, "Close share");
         page.click_button("Close share").await;
 
-        page.open_tab("Settings").await;
+        page.show_tab("Settings").await;
         page.button("Turn off manual delivery").await;
         page.press_key(key::ESCAPE).await;
         page.wait_until("the settings are closed", async |page| {

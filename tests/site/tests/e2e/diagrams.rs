@@ -18,7 +18,7 @@ fn the_panel_starts_with_the_sequence_of_a_script_and_seeks() {
     browser_test(async |page| {
         page.open_front_page().await;
         page.click_button("Put a run in your post").await;
-        page.open_tab("Diagram").await;
+        page.show_tab("Diagram").await;
         wait_for(
             &page,
             &format!(

@@ -372,7 +372,7 @@ fn focus_stays_nearby_after_holding_or_dropping_a_message() {
     browser_test(async |page| {
         page.open("").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         press_by_key(&page, "Actions for Prepare(1.P), P → A").await;
         press_by_key(&page, "Hold").await;
         page.wait_until("Release has the focus", async |page| {

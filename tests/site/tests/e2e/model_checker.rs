@@ -6,7 +6,7 @@ use site_tests::{Page, browser_test};
 
 async fn open_check(page: &Page, query: &str) {
     page.open(query).await;
-    page.open_tab("Check").await;
+    page.show_tab("Check").await;
 }
 
 /// Returns the panel's `data-check` status and its text.
@@ -78,7 +78,7 @@ fn first_vote_protocol_is_safe_but_can_get_stuck() {
 
 /// Breaks these rules in the default cluster, which proposes one value, and starts a check.
 async fn break_rules(page: &Page, mutations: &[&str]) {
-    page.open_tab("Rules").await;
+    page.show_tab("Rules").await;
     for mutation in mutations {
         let script = "const box = document.querySelector(`[data-rule=${arguments[0]}] input`);
             box?.click(); return box !== null;";
@@ -88,7 +88,7 @@ async fn break_rules(page: &Page, mutations: &[&str]) {
         })
         .await;
     }
-    page.open_tab("Check").await;
+    page.show_tab("Check").await;
     page.click_button("Check").await;
 }
 
@@ -271,7 +271,7 @@ fn unsupported_cluster_is_reported_without_option_names() {
             page.title().await.starts_with("Many")
         })
         .await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         wait_for_check(&page, "failed").await;
         let shown_text = page.alerts().await.join(" ");
@@ -371,7 +371,7 @@ fn panel_checks_an_edited_cluster_and_returns_the_focus() {
     browser_test(async |page| {
         page.open("?speed=50").await;
         page.click_button("Add proposer").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         let panel_text = wait_for_check(&page, "holds").await;
         assert!(panel_text.contains("up to 2 ballots"), "{panel_text}");

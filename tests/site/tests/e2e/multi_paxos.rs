@@ -87,7 +87,7 @@ fn valid_command_is_executed_and_an_invalid_one_is_explained() {
 fn disabling_sessions_violates_exactly_once() {
     browser_test(async |page| {
         page.open("?scenario=log-asked-twice&speed=50").await;
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         let switch = "document.querySelector('[data-rule=no-sessions] input').click(); return true";
         page.eval::<bool>(switch).await;
         page.click_button("Play").await;
@@ -187,7 +187,7 @@ fn log_table_fits_a_phone() {
 fn model_checker_finds_and_plays_a_multi_paxos_counterexample() {
     browser_test(async |page| {
         page.open("?scenario=log-whole-log&speed=50").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
         page.wait_until("the shortest counterexample is found", async |page| {
@@ -209,7 +209,7 @@ fn model_checker_finds_and_plays_a_multi_paxos_counterexample() {
 fn correct_multi_paxos_is_safe_within_the_chosen_bounds() {
     browser_test(async |page| {
         page.open("?scenario=log-gap").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.select_option("Slots", 1).await;
         page.select_option("Property", 2).await;
         page.click_button("Check").await;
@@ -227,7 +227,7 @@ fn correct_multi_paxos_is_safe_within_the_chosen_bounds() {
 fn reachable_state_of_two_slots_is_found_and_played() {
     browser_test(async |page| {
         page.open("?scenario=log-one-leader&speed=50").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.eval::<()>("document.querySelector('.checker .asks').open = true; return null")
             .await;
         page.select_option("Slot 1: Chosen value", 4).await;

@@ -161,7 +161,7 @@ fn a_link_is_cut_one_way_from_the_card_of_a_process() {
 fn full_message_loss_prevents_a_choice() {
     browser_test(async |page| {
         page.open("?speed=50").await;
-        page.open_tab("Settings").await;
+        page.show_tab("Settings").await;
         let script = "const s = document.querySelector('.slider input'); s.value = '100';
             s.dispatchEvent(new Event('input', { bubbles: true }));
             s.dispatchEvent(new Event('change', { bubbles: true })); return null";
@@ -248,9 +248,9 @@ impl EventsTab for Page {
     /// Switches from the Messages tab to the event list and back, and returns whether a row of the event list contains
     /// `text`.
     async fn events_tab_has(&self, text: &str) -> bool {
-        self.open_tab("Events").await;
+        self.show_tab("Events").await;
         let is_listed = self.has_event(text).await;
-        self.open_tab("Messages").await;
+        self.show_tab("Messages").await;
         is_listed
     }
 }

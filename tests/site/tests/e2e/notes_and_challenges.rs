@@ -241,7 +241,7 @@ fn challenge_does_not_count_with_a_broken_rule() {
     browser_test(async |page| {
         page.open("").await;
         start_challenge(&page, "The later proposer wins").await;
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         let script =
             "document.querySelector('[data-rule=own-value-always] input').click(); return null";
         page.eval::<()>(script).await;

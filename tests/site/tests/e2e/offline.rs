@@ -112,7 +112,7 @@ fn site_works_offline_after_one_visit() {
         assert_eq!(page.with_role("proposer").await, ["P", "Q"]);
         page.open("index.html?speed=50").await;
         page.play_until_learned("Hello").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         wait_for_check(&page, "holds").await;
 
@@ -135,7 +135,7 @@ fn first_visit_continues_offline() {
             .await;
         host.stop().await;
         page.play_until_learned("Hello").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         wait_for_check(&page, "holds").await;
         page.open("scenario/duel.html").await;

@@ -84,7 +84,7 @@ async fn executed_lines(page: &Page) -> Vec<String> {
 fn the_lines_that_ran_are_marked_step_by_step() {
     browser_test(async |page| {
         page.open("?speed=50").await;
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         assert!(executed_lines(&page).await.is_empty());
         step(&page).await;
         assert_eq!(executed_lines(&page).await, ["P1 P", "P2 P", "P3 P"]);
@@ -105,7 +105,7 @@ fn breaking_a_rule_starts_a_new_run_that_violates_agreement() {
             !page.state().await.playing
         })
         .await;
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         page.eval::<()>(
             "document.querySelector('[data-rule=own-value-always] input').click(); return null",
         )
@@ -212,7 +212,7 @@ fn first_vote_protocol_shows_only_its_own_rules() {
         })
         .await;
         assert_eq!(page.state().await.chosen, None);
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         let rules = "return document.querySelector('section.rules')?.textContent ?? ''";
         page.wait_until("the rules are shown", async |page| {
             let rules = page.eval::<String>(rules).await;
@@ -266,7 +266,7 @@ fn a_phone_shows_one_panel_at_a_time_below_the_stage() {
             page.clear_storage().await;
             page.open("").await;
             page.open_lesson("Hello", "hello").await;
-            page.open_tab("Diagram").await;
+            page.show_tab("Diagram").await;
             wait_for_only(&page, ".timeline").await;
             page.clear_storage().await;
         }

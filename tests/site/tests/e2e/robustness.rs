@@ -269,7 +269,7 @@ fn killed_checker_worker_is_reported_and_can_be_restarted() {
         let page = with_script(&page, COLLECT_WORKERS).await;
         let page = page.with_timeout(Duration::from_secs(40));
         page.open("?scenario=duel").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.select_option("Ballots", 4).await;
         page.select_option("Property", 1).await;
         page.select_option("Symmetry", 1).await;
@@ -317,7 +317,7 @@ fn crashed_checker_core_is_reported_and_can_be_restarted() {
         host.rebuild_file_list();
         let page = page.on_host(&host);
         page.open("?scenario=duel").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.select_option("Ballots", 4).await;
         page.click_button("Check").await;
         wait_for_check(&page, "failed").await;

@@ -45,7 +45,7 @@ fn every_message_has_a_uniquely_named_button() {
     browser_test(async |page| {
         page.open("?scenario=late-proposer").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         wait_for_role(&page, "button", "Actions for Prepare(1.P), P → A").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
         page.click_button("Duplicate").await;
@@ -126,9 +126,9 @@ fn session_can_be_operated_by_roles_and_names_alone() {
             page.has_event("chosen").await && !page.state().await.playing
         })
         .await;
-        page.open_tab("State").await;
+        page.show_tab("State").await;
         wait_for_role(&page, "tab", "State").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.click_button("Check").await;
         wait_for_check(&page, "holds").await;
     });
@@ -182,7 +182,7 @@ fn next_announces_the_note_and_the_events_before_it_once() {
 fn check_announces_its_start_and_result_but_not_its_counts() {
     browser_test(async |page| {
         page.open("?scenario=hello").await;
-        page.open_tab("Check").await;
+        page.show_tab("Check").await;
         page.select_option("Ballots", 5).await;
         page.eval::<()>(RECORD_ANNOUNCEMENTS).await;
         page.click_button("Check").await;

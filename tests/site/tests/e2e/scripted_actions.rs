@@ -20,7 +20,7 @@ async fn wait_for_pending(page: &Page, wanted: &[&str]) {
 fn scripted_action_is_shown_and_can_be_removed() {
     browser_test(async |page| {
         page.open("").await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         wait_for_pending(&page, &[REMOVE_HELLO]).await;
         assert_eq!(page.axe_violations().await, [""; 0]);
         let at = page.center_of("[data-plan=P]").await;
@@ -54,7 +54,7 @@ fn removing_a_scripted_action_mid_run_can_be_undone() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         let drop = page.wait_for("a scripted action is pending", async |page| {
             Ok(pending_actions(page).await.into_iter().next())
         });
@@ -65,7 +65,7 @@ fn removing_a_scripted_action_mid_run_can_be_undone() {
             !pending_actions(page).await.contains(&name)
         })
         .await;
-        page.open_tab("Events").await;
+        page.show_tab("Events").await;
         assert!(page.has_event("removed from the script").await);
         page.click_button("Undo").await;
         page.wait_until("the action is back", async |page| {

@@ -56,13 +56,13 @@ fn message_list_belongs_to_the_current_run() {
         page.step().await;
         rename(&page, "P", "Paula").await;
         // Start a second run with other quorums. Its messages have the same numbers and times.
-        page.open_tab("Settings").await;
+        page.show_tab("Settings").await;
         page.click_button("Increase the quorum of promises").await;
         page.wait_until("another run begins", async |page| {
             page.run_count().await == 2
         })
         .await;
-        page.open_tab("Events").await;
+        page.show_tab("Events").await;
         page.step().await;
         rename(&page, "Paula", "Pia").await;
         assert_eq!(endpoints(&page).await, ["A", "B", "C", "Pia"]);
@@ -81,7 +81,7 @@ fn message_card_closes_when_another_branch_reuses_its_id() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
         page.button("Drop").await;
         page.click_button("Step back").await;
@@ -104,10 +104,10 @@ fn message_card_says_not_sent_yet_after_stepping_back() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
         page.step().await;
-        page.open_tab("Messages").await;
+        page.show_tab("Messages").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
         page.button("Drop").await;
-        page.open_tab("Events").await;
+        page.show_tab("Events").await;
         page.click_button("Step back").await;
         page.wait_until("the card says that the message is unsent", async |page| {
             let card = "return document.querySelector('.card')?.textContent ?? ''";

@@ -178,9 +178,9 @@ fn panels_open_in_view_on_a_phone() {
     browser_test(async |page| {
         page.set_viewport(390, 844).await;
         page.open("?scenario=late-proposer").await;
-        page.open_tab("Settings").await;
+        page.show_tab("Settings").await;
         wait_until_in_view(&page, ".settings h3").await;
-        page.open_tab("Rules").await;
+        page.show_tab("Rules").await;
         // After a reload, the restored panel starts below the lesson's caption. Selecting one of its tabs must bring it
         // into view.
         page.reload().await;

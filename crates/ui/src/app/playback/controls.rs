@@ -36,7 +36,6 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let is_over = page.is_at_rest() && page.prepared().is_empty();
     let over = is_over.then_some(t!("nothing is left to happen; propose a value, or restart"));
     let is_at_start = run.cursor().steps == 0 && run.events().is_empty();
-    let is_full_sandbox = page.embed.is_none() && page.is_sandbox();
     let send = |button: IconButton, action| button.sending(dispatch, Action::Time(action));
     let restart = IconButton {
         hint: Some(t!("Start over with the same proposals").into()),
@@ -73,13 +72,18 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
             { branch_switch(run, dispatch) }
-            { calm(page, dispatch, move |page, dispatch| html! {
-                <>
-                    { speed(page, dispatch) }
-                    if is_full_sandbox { { manual_switch(page, dispatch) }{ add_note(page, dispatch) } }
-                </>
-            }) }
+            { calm(page, dispatch, options) }
             if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
+        </div>
+    }
+}
+
+/// Draws the speed, manual delivery and Add note. A low phone has them in its menu instead of the transport bar.
+pub fn options(page: &Page, dispatch: &Dispatch) -> Html {
+    html! {
+        <div class="options">
+            { speed(page, dispatch) }
+            if page.embed.is_none() && page.is_sandbox() { { manual_switch(page, dispatch) }{ add_note(page, dispatch) } }
         </div>
     }
 }
@@ -99,6 +103,7 @@ fn branch_switch(run: &Run, dispatch: &Dispatch) -> Html {
     });
     html! {
         <span class="branch-switch" title={t!("Acting in the past began a new branch. The old one is kept.")}>
+            { icon(icondata_lu::LuGitBranch) }
             <Choice label={t!("Branch")} value={run.branch().id().0.to_string()} {options} {onchoose} />
         </span>
     }

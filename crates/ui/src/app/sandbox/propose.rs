@@ -12,9 +12,12 @@ use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::view::area::Area;
+use crate::view::letters::bold_width;
 
 /// Half the width, in pixels, from which a value field has room for the word on its button.
 const ROOM_FOR_LABEL: f64 = 58.0;
+/// The width that the button needs beside a name.
+const ROOM_ABOVE: f64 = 80.0;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
 /// their only way to propose.
@@ -122,9 +125,13 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
             }
         })
     };
+    // The button is beside the field, or else above it and beside the name, or else only an icon.
+    let is_beside = props.area.w >= ROOM_FOR_LABEL;
+    let is_above = !is_beside && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE;
     let is_vacant = props.is_idle || !props.text.is_empty();
     let class = classes!(
         is_vacant.then_some("vacant"),
+        is_above.then_some("stacked"),
         props.is_selected.then_some("selected")
     );
     html! {
@@ -133,7 +140,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
                 title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
             <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} title={t!("Propose")} {onclick}>
-                if props.area.w < ROOM_FOR_LABEL { { icon(icondata_lu::LuSendHorizontal) } } else { { t!("Propose") } }
+                if is_beside || is_above { { t!("Propose") } } else { { icon(icondata_lu::LuSendHorizontal) } }
             </button>
         </form>
     }

@@ -9,7 +9,7 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
 use crate::app::lessons::quiz::quiz_switch;
 use crate::app::parts::PARTS;
-use crate::app::playback::controls::undo_and_redo;
+use crate::app::playback::controls::{options, undo_and_redo};
 use crate::app::present::presents;
 use crate::app::session::share::share;
 use crate::app::state::{Action, ClusterAction, Dispatch, Lessons, Page};
@@ -36,6 +36,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
                 { undo_and_redo(page, dispatch) }
                 { share(page, dispatch) }
                 <Menu class="popup">
+                    { options(page, dispatch) }
                     { tidy.sending(dispatch, Action::Cluster(ClusterAction::Tidy)) }
                     { any_rule(dispatch) }
                     if page.shows_notes() && Page::HAS_QUIZ { { quiz_switch(page, dispatch) } }

@@ -485,7 +485,7 @@ impl Page {
             // Text that is not JSON at all may be meant as a trace of the user's own implementation, so point to that
             // format.
             Err(_) if !text.contains('{') => Err(t!(
-                "{error}. For the format of a trace, see Check your implementation in the ⋯ menu",
+                "{error}. For the format of a trace, see Check your implementation in the list of scenarios",
                 error = scenario
             )),
             Err(_) => Err(scenario.to_string()),

@@ -109,7 +109,7 @@ pub fn checks_help() -> Html {
         <>
             <p>{ t!("Rings in a ballot’s color mark the acceptors that have answered a stalled ballot; gold rings mark a quorum that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network.") }</p>
             <h3>{ t!("Check your implementation") }</h3>
-            <p>{ t!("Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The sandbox’s ⋯ menu has a sample. Scenario files open the same way.") }</p>
+            <p>{ t!("Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The list of scenarios has a sample. Scenario files open the same way.") }</p>
             <h3>{ t!("Check every schedule") }</h3>
             <p>{ t!("Play shows one schedule: one order in which messages arrive. The model checker tries every schedule, with every delay, loss and duplicate, up to the number of ballots you choose. Either the property holds, or you see the shortest counterexample. If only one value is proposed, the checker adds a proposer with a second value. If a check proves nothing, for example because a broken rule needs more ballots to cause a violation, the result says so.") }</p>
             <p>{ t!("You can also ask your own questions. “Find a run in which …” plays the shortest run that reaches a state you describe. “Does it always terminate?” checks the liveness of a small single-decree cluster, and plays the livelock if there is one.") }</p>

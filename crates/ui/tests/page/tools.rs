@@ -1,0 +1,112 @@
+//! The dock's tools, the button on a proposer, and the panel.
+
+use paxos_sim::simulation::Roles;
+use paxos_ui::state::{
+    Action, ClusterAction, Mode, OpenAction, Screen, ScreenAction, StageItem, Tab, TimeAction,
+    Tool, ViewAction,
+};
+
+use crate::user::User;
+
+/// Opens a new sandbox and adds a second proposer.
+fn duel() -> User {
+    let mut user = User::open("speed=1");
+    user.act(Action::Open(OpenAction::Sandbox));
+    user.edit(ClusterAction::Add(Roles::PROPOSER, None));
+    user
+}
+
+fn pick_up(user: &mut User, tool: Tool) {
+    user.act(Action::View(ViewAction::SetTool(tool)));
+}
+
+fn click(user: &mut User, item: Option<StageItem>) {
+    user.act(Action::View(ViewAction::Select(item)));
+}
+
+fn in_flight(user: &User) -> usize {
+    user.run().cluster().count_under_way()
+}
+
+#[test]
+fn a_new_proposer_gets_a_value_only_before_the_run_begins() {
+    let mut user = duel();
+    assert_eq!(
+        ["P", "Q"].map(|name| user.page.draft(user.id(name))),
+        ["Hello", "World"]
+    );
+    user.play();
+    user.edit(ClusterAction::Add(Roles::PROPOSER, None));
+    assert_eq!(user.page.draft(user.id("R")), "");
+}
+
+#[test]
+fn the_button_on_a_proposer_leaves_other_values_waiting() {
+    let mut user = duel();
+    user.edit(ClusterAction::ProposeAlone(user.id("Q")));
+    assert_eq!(in_flight(&user), 3);
+    assert_eq!(user.page.prepared(), [user.id("P")]);
+}
+
+#[test]
+fn crash_holds_playback_until_it_hits_and_restarts_a_crashed_process() {
+    let mut user = duel();
+    user.act(Action::Time(TimeAction::Play));
+    let target = user.id("B");
+    for is_up in [false, true] {
+        pick_up(&mut user, Tool::Crash);
+        click(&mut user, None);
+        assert_eq!(
+            (user.page.stage.tool, user.page.time.mode),
+            (Tool::Crash, Mode::Paused)
+        );
+        click(&mut user, Some(StageItem::Process(target)));
+        assert_eq!(user.run().cluster().process(target).unwrap().up, is_up);
+        assert_eq!(
+            (user.page.stage.tool, user.page.time.mode),
+            (Tool::Drag, Mode::Playing)
+        );
+        assert_eq!(user.page.stage.selected, None);
+    }
+}
+
+#[test]
+fn drop_takes_one_message_and_undo_returns_it() {
+    let mut user = duel();
+    user.act(Action::Time(TimeAction::Play));
+    pick_up(&mut user, Tool::Drop);
+    let process = StageItem::Process(user.id("A"));
+    click(&mut user, Some(process));
+    assert_eq!(
+        (user.page.stage.tool, user.page.stage.selected),
+        (Tool::Drop, None)
+    );
+    let message = user.run().cluster().under_way().next().unwrap().id;
+    click(&mut user, Some(StageItem::Message(message)));
+    assert_eq!(in_flight(&user), 5);
+    user.undo();
+    assert_eq!(in_flight(&user), 6);
+}
+
+#[test]
+fn play_puts_any_tool_away() {
+    for tool in [Tool::Crash, Tool::Drop, Tool::Partition] {
+        let mut user = duel();
+        pick_up(&mut user, tool);
+        user.act(Action::Time(TimeAction::Play));
+        assert_eq!(
+            (user.page.stage.tool, user.page.time.mode),
+            (Tool::Drag, Mode::Playing)
+        );
+    }
+}
+
+#[test]
+fn a_lesson_starts_without_the_sandboxs_panel() {
+    let mut user = duel();
+    user.act(Action::View(ViewAction::ShowTab(Tab::Rules)));
+    user.act(Action::Open(OpenAction::BuiltIn("hello")));
+    assert_eq!(user.page.tab(), None);
+    user.act(Action::Screen(ScreenAction::Enter(Screen::Build)));
+    assert_eq!(user.page.tab(), Some(Tab::Rules));
+}
