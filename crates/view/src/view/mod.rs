@@ -55,7 +55,7 @@ pub use model::{description, element, event_reader, gist, node, profile, style, 
 pub use network::{barriers, wall};
 pub use protocols::multi::{ledger, log_status, log_table, server};
 #[doc(hidden)]
-pub use protocols::registry;
+pub use protocols::{featured, registry};
 pub use quorums::{floor, outlines, partial_quorums, thread};
 pub(crate) use text::progress;
 pub use text::{acts, counts, events, narration, pseudocode, terms, title, wrong_line};

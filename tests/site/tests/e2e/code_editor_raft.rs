@@ -183,7 +183,7 @@ fn share_reports_a_failed_export_only_after_the_user_asks_for_one() {
         edit(&page, Some("log: disk.log"), "log: (").await;
         page.share("Put it in a post").await;
         page.button("Download figure").await;
-        let status = "paxos-destinations > [role=status]";
+        let status = "paxos-destinations > [role=status]:not(.nothing)";
         assert_eq!(text(&page, status).await, "");
         page.click_button("Blog preview").await;
         wait_for_text(&page, status, "The export failed").await;

@@ -3,7 +3,6 @@
 //! A *note* is a text attached to a moment of a run. The *pace* is the number of virtual milliseconds that pass per
 //! real millisecond, at speed 1.
 
-use crate::simulation::Millis;
 use crate::view::flights::CROWD;
 
 use crate::state::{Action, Build, Editing, LessonAction, Mode, Page, SideBySide, TimeAction};
@@ -28,29 +27,6 @@ pub enum Clock {
     Timer(u32),
     /// On every animation frame.
     Frames,
-}
-
-/// The time that playback leaves for reading a caption. Playback slows down just enough for the caption to last that
-/// long.
-#[derive(Clone, Copy, Debug)]
-pub struct ReadingPause {
-    /// The reading time at speed 1, in real milliseconds.
-    pub duration: f64,
-    /// Whether the caption is about the latest step.
-    pub is_new: bool,
-    /// The virtual time at which the caption appeared.
-    pub from: Millis,
-    /// The virtual time at which it will be replaced, if that is soon.
-    pub until: Option<Millis>,
-}
-
-impl ReadingPause {
-    /// Returns the highest pace that leaves enough time.
-    pub(in crate::state) fn pace(self) -> f64 {
-        self.until.map_or(f64::INFINITY, |until| {
-            until.since(self.from).0.max(1) as f64 / self.duration
-        })
-    }
 }
 
 impl Page {

@@ -4,4 +4,5 @@ pub(super) mod announce;
 pub(super) mod clock;
 pub(super) mod forecast;
 pub mod log_room;
+pub(super) mod reading_pause;
 pub(super) mod time;

@@ -13,44 +13,12 @@ use crate::app::state::Suggestion;
 use crate::app::state::{Action, ClusterAction, CompareAction, Dispatch, Page, TimeAction};
 use crate::app::widgets::buttons::button;
 use crate::base::i18n::translate;
-use crate::base::{mark, t};
+use crate::base::t;
 use crate::history::Run;
-use crate::protocol::AnyMutation::{Multi, Single};
-use crate::protocol::{AnyMutation, Invariant, Mutation, multi};
+use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::{Setup, shorten_name};
+use crate::view::featured::{FEATURED, is_featured};
 use crate::view::pseudocode::{self, Line, ran};
-
-/// The bugs that the tab leads with, by role. Each label continues its group's title.
-#[rustfmt::skip]
-const FEATURED: [(&str, &[(AnyMutation, &str)]); 4] = [
-    (mark!("Proposers"), &[
-        (Single(Mutation::OwnValueAlways), mark!("Insist on their own value")),
-        (Single(Mutation::LowestVote), mark!("Adopt the lowest reported vote")),
-        (Single(Mutation::SharedBallots), mark!("Share ballot numbers")),
-        (Single(Mutation::CountsMessages), mark!("Count messages, not acceptors")),
-    ]),
-    (mark!("Leaders"), &[
-        (Multi(multi::Mutation::NoPhase1), mark!("Skip phase 1")),
-        (Multi(multi::Mutation::OwnValueAlways), mark!("Ignore reported votes")),
-        (Multi(multi::Mutation::GapLeftOpen), mark!("Leave gaps open")),
-        (Multi(multi::Mutation::AckAtFirstVote), mark!("Reply after one vote")),
-    ]),
-    (mark!("Acceptors"), &[
-        (Single(Mutation::Amnesia), mark!("Forget everything in a crash")),
-        (Single(Mutation::AcceptIgnoresPromise), mark!("Ignore their promises")),
-        (Single(Mutation::PromiseHidesVote), mark!("Hide their votes")),
-        (Multi(multi::Mutation::Amnesia), mark!("Forget everything in a crash")),
-        (Multi(multi::Mutation::AcceptIgnoresPromise), mark!("Vote below their promise")),
-    ]),
-    (mark!("Replicas"), &[
-        (Multi(multi::Mutation::ExecutesOutOfOrder), mark!("Execute slots out of order")),
-    ]),
-];
-
-fn is_featured(rule: AnyMutation) -> bool {
-    let mut all = FEATURED.iter().flat_map(|(_, rules)| *rules);
-    all.any(|(featured, _)| *featured == rule)
-}
 
 /// Returns the pseudocode of each role and of each enabled extension.
 fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
