@@ -332,6 +332,7 @@ fn run_is_exported_from_the_share_dialog_by_keyboard_on_a_phone() {
             page.has_button("Download SVG").await
         })
         .await;
+        assert_eq!(page.focused_name().await, "Back");
         page.tab_to("Download SVG").await;
         page.press_key(key::ENTER).await;
         let saved = "return saved[0]?.text?.slice(0, 4) ?? null";

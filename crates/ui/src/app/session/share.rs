@@ -6,10 +6,10 @@ use std::rc::Rc;
 use icondata_lu as lu;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlInputElement, Url, Window};
+use web_sys::{HtmlElement, HtmlInputElement, Url, Window};
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::dom::find;
 use crate::app::rich_text::th;
 use crate::app::widgets::buttons::{manual_link, press};
 use crate::app::widgets::icon::{Icon, icon};
@@ -116,6 +116,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let copied = use_state_eq(|| None);
     // An author who is writing notes has asked for the figure's preview.
     let topic = use_state_eq(|| props.page.notes.is_editing.then_some(Topic::Post));
+    use_focus_on_turn(*topic);
     let field = use_node_ref();
     let again = {
         let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
@@ -201,6 +202,22 @@ impl Topic {
     }
 }
 
+/// Moves the focus to the way back when a page opens, and to that page's row when it closes.
+#[hook]
+fn use_focus_on_turn(topic: Option<Topic>) {
+    let previous = use_mut_ref(|| topic);
+    use_effect_with(topic, move |&topic| {
+        let selector = match (previous.replace(topic), topic) {
+            (None, Some(_)) => ".share .back".to_owned(),
+            (Some(left), None) => format!("[data-topic={}]", left.parts().0),
+            _ => return,
+        };
+        if let Some(target) = find::<HtmlElement>(&selector) {
+            let _ = target.focus();
+        }
+    });
+}
+
 /// Draws a row that leads to another page. The style sheet stretches its button over the whole row.
 fn row(
     (id, symbol, title, explanation): (&'static str, Icon, &'static str, &'static str),
@@ -221,19 +238,16 @@ fn row(
 
 /// Draws the rows that open the pages, or the open page with the way back.
 fn topics(shown: &UseStateHandle<Option<Topic>>, dispatch: &Dispatch) -> Html {
-    let go = |topic: Option<Topic>, focus: &'static str| {
+    let go = |topic: Option<Topic>| {
         let shown = shown.setter();
-        Callback::from(move |_: MouseEvent| {
-            shown.set(topic);
-            focus_soon(focus);
-        })
+        Callback::from(move |_: MouseEvent| shown.set(topic))
     };
     let Some(topic) = **shown else {
-        let entry = |topic: Topic| row(topic.parts(), go(Some(topic), ".share .back"));
+        let entry = |topic: Topic| row(topic.parts(), go(Some(topic)));
         return html! { <div class="topics">{ for [Topic::Post, Topic::Picture, Topic::Data].map(entry) }</div> };
     };
     let (id, _, title, _) = topic.parts();
-    let (opener, content) = match topic {
+    let content = match topic {
         Topic::Post => {
             let live = (
                 "live",
@@ -241,27 +255,22 @@ fn topics(shown: &UseStateHandle<Option<Topic>>, dispatch: &Dispatch) -> Html {
                 t!("Embed in your page"),
                 t!("The live cluster lets readers change the run, and needs a hosted playground."),
             );
-            let content = html! {
+            html! {
                 <>
                     <@{"paxos-destinations"} kind="post">{ loading_placeholder() }</@>
                     <div class="live-element">{ row(live, press(dispatch, open(Dialog::Embed), None)) }<p class="nothing">{ manual_links() }</p></div>
                 </>
-            };
-            ("[data-topic=post]", content)
+            }
         }
-        Topic::Picture => (
-            "[data-topic=pictures]",
-            html! { <@{"paxos-destinations"} kind="picture">{ loading_placeholder() }</@> },
-        ),
-        Topic::Data => (
-            "[data-topic=data]",
-            html! { <@{"paxos-export"}>{ loading_placeholder() }</@> },
-        ),
+        Topic::Picture => {
+            html! { <@{"paxos-destinations"} kind="picture">{ loading_placeholder() }</@> }
+        }
+        Topic::Data => html! { <@{"paxos-export"}>{ loading_placeholder() }</@> },
     };
     html! {
         <section class="destinations" data-page={id} aria-labelledby="share-topic">
             <div class="topic">
-                <button type="button" class="icon back" aria-label={t!("Back")} onclick={go(None, opener)}>{ icon(lu::LuArrowLeft) }</button>
+                <button type="button" class="icon back" aria-label={t!("Back")} onclick={go(None)}>{ icon(lu::LuArrowLeft) }</button>
                 <h3 id="share-topic">{ title }</h3>
             </div>
             { content }
