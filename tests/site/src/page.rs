@@ -105,7 +105,7 @@ impl Page {
             engine,
             base,
             tabs: Rc::default(),
-            timeout: Duration::from_secs(30),
+            timeout: default_timeout(),
             actions: Rc::default(),
             hosts: Rc::default(),
             expected: Rc::default(),
@@ -465,4 +465,12 @@ pub(crate) fn is_stale(error: &thirtyfour::error::WebDriverError) -> bool {
         WebDriverErrorInner::Json(why) => why.contains("invalid type: null"),
         _ => false,
     }
+}
+
+/// Returns how long a test waits for something. `PAXOS_WAIT` sets other seconds, so that failures show sooner.
+fn default_timeout() -> Duration {
+    let seconds = std::env::var("PAXOS_WAIT")
+        .ok()
+        .and_then(|text| text.parse().ok());
+    Duration::from_secs(seconds.unwrap_or(30))
 }
