@@ -58,7 +58,7 @@ const PAGE_LAYERS: [&str; 22] = [
     "import",
     "sandbox",
     "stage",
-    "toolbar",
+    "dock",
     "log_table",
     "timeline",
     "panels",
