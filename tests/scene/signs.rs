@@ -123,6 +123,21 @@ fn a_server_card_shows_its_role_its_ballot_and_its_lease() {
 }
 
 #[test]
+fn a_long_name_does_not_hide_the_role_of_an_idle_server() {
+    let mut scenario = built_in("log-one-leader").unwrap();
+    for spec in &mut scenario.setup.processes {
+        spec.name = format!("frankfurt-{}", spec.name).into();
+    }
+    let mut run = Run::new(Arc::new(scenario)).unwrap();
+    // B has taken over by then, and waits for nothing that its card would show instead.
+    run.run_until(Millis(60_000));
+    for size in SIZES {
+        let roles = texts(&scene(&run, size), "doing");
+        assert_eq!(roles, ["follower", "leader", "follower"], "{size:?}");
+    }
+}
+
+#[test]
 fn the_servers_of_the_lessons_touch_nothing() {
     for id in [
         "log-one-leader",

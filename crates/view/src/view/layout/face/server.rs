@@ -125,14 +125,20 @@ impl ServerCard {
         let room = self.heading(&mut face, node, name);
         // The row below has the ballot, so the heading needs only the role, which is the shortest text.
         let skipped = node.term.as_ref().map_or(0, |_| node.activity.len() - 1);
-        let role = fitting(&node.activity[skipped..], room).filter(|_| is_up);
+        let roles = if is_up {
+            &node.activity[skipped..]
+        } else {
+            &[]
+        };
+        let role = fitting(roles, room);
+        let displaced = if role.is_some() { None } else { roles.last() };
         let at = Point {
             x: self.slot(0.0).w - self.plan().padding,
             ..self.name_center()
         };
         face.texts
             .extend(role.map(|role| text(at, Anchor::End, "doing", role)));
-        self.first_row(&mut face, node);
+        self.first_row(&mut face, node, displaced);
         if self.has_lease {
             let (tint, label) = match lease {
                 Some("grant") => (Tint::Learned, tp!("on a server’s card" @ "grant")),
@@ -171,31 +177,33 @@ impl ServerCard {
         left
     }
 
-    /// Adds the slot with the ballot. What the server waits for, or its fault, replaces the word "ballot". A fault
-    /// also replaces the ballot if there is no room for both.
-    fn first_row(self, face: &mut Face, node: &Node) {
+    /// Adds the slot with the ballot. Its label is what the server waits for or its fault, or else a `role` that had no
+    /// room beside the name. A fault or a role replaces the ballot if there is no room for both.
+    fn first_row(self, face: &mut Face, node: &Node, role: Option<&Phrase>) {
         let room = 2.0 * (self.slot(0.0).w - self.plan().padding);
         let term = node.term.as_ref();
-        let mut value = fitting(term.map_or(&[], |term| &term.texts), room);
-        let beside = room
-            - value
-                .as_ref()
-                .map_or(0.0, |value| GAP + phrase_width(value, FONT_SIZE));
-        let details = node.fields.first().map_or(&[][..], |field| &field.texts);
+        let dash = [phrase!["–"]];
+        let values = match term {
+            Some(term) if !term.texts.is_empty() => &term.texts[..],
+            _ => &dash,
+        };
         let has_fault = node.has(node::Badge::Stale) || node.has(node::Badge::Fault);
         let kind = if has_fault { "fault" } else { "detail" };
-        let label = if let Some(detail) = fitting(details, beside) {
-            (kind, Some(detail))
-        } else if let Some(detail) = fitting(details, room + GAP)
-            && has_fault
-        {
-            value = None;
-            (kind, Some(detail))
-        } else {
-            value = value.or(Some(phrase!["–"]));
-            let name = term.map(|term| phrase![term.name.to_string()]);
-            ("label", fitting(name.as_slice(), beside))
-        };
+        // Each candidate has its kind, its text, and whether it may stand alone.
+        let details = node.fields.iter().take(1).flat_map(|field| &field.texts);
+        let details = details.map(|text| (kind, text.clone(), has_fault || term.is_none()));
+        let role = role.map(|role| ("doing", role.clone(), true));
+        let name = term.map(|term| ("label", phrase![term.name.to_string()], false));
+        let found = details
+            .chain(role)
+            .chain(name)
+            .find_map(|(kind, label, is_enough)| {
+                let left = room - phrase_width(&label, FONT_SIZE);
+                let value = term.and_then(|_| fitting(values, left - GAP));
+                let fits = value.is_some() || is_enough && left + GAP >= 0.0;
+                fits.then_some(((kind, Some(label)), value))
+            });
+        let (label, value) = found.unwrap_or_else(|| (("label", None), fitting(values, room)));
         let tint = term.map_or(Tint::Nobody, |term| term.tint);
         self.row(face, 0.0, tint, label, value);
     }
