@@ -83,9 +83,11 @@ fn App(props: &AppProps) -> Html {
         return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
-    let has_table = place == TablePlace::SideColumn
-        && snapshot.shows_ballots()
-        && snapshot.tab() != Some(Tab::Ballots);
+    // The table shares the sandbox's column only with the tabs that can spare the room.
+    let has_room = snapshot
+        .tab()
+        .is_none_or(|tab| builds && matches!(tab, Tab::Events | Tab::Rules));
+    let has_table = place == TablePlace::SideColumn && snapshot.shows_ballots() && has_room;
     let table = has_table.then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
     let stage = snapshot
         .previewed_view()
