@@ -80,6 +80,13 @@ impl Page {
         self.click_button("Embed in your page").await;
     }
 
+    /// Opens the list of scenarios, and clicks one of its buttons, such as "Challenges".
+    pub async fn click_in_scenarios(&self, name: &str) {
+        let opener = self.center_of(".opens-scenarios").await;
+        self.tap(Pointer::Mouse, opener).await;
+        self.click_button(name).await;
+    }
+
     /// Enters a value in a proposer's field and presses Enter.
     pub async fn propose(&self, proposer: &str, value: &str) {
         self.paste_into(&format!("Value for {proposer}"), value)

@@ -80,6 +80,22 @@ impl Page {
         .await;
     }
 
+    /// Opens a tab of the panel with Tab and the arrow keys, and leaves the focus on it.
+    pub async fn show_tab_by_key(&self, name: &str) {
+        let on_tab = "return document.activeElement.matches('[role=tab]')";
+        self.tab_until("a tab has the focus", async |page| page.eval(on_tab).await)
+            .await;
+        let is_open = "return document.activeElement.matches(`#tab-${arguments[0]}[aria-selected=true]`)";
+        self.wait_until(&format!("the tab {name} is open"), async |page| {
+            let is_reached: bool = page.eval_with(is_open, vec![name.into()]).await;
+            if !is_reached {
+                page.press_key(key::RIGHT).await;
+            }
+            is_reached
+        })
+        .await;
+    }
+
     /// Clicks or taps at a point.
     pub async fn tap(&self, pointer: Pointer, at: Point) {
         self.record_action(format!("taps at {at:?} ({pointer:?})"));

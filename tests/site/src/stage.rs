@@ -184,12 +184,17 @@ impl Page {
         .await
     }
 
-    /// Opens a tab of the panel, unless it is open.
+    /// Opens a tab of the panel, unless it is open. A lesson shows its tabs only after "Events and rules" in its menu.
     pub async fn show_tab(&self, name: &str) {
         self.record_action(format!("opens the tab {name}"));
         let script = "if (document.querySelector('main')?.dataset.tab === arguments[0]) return true;
+            if (document.querySelector('section.details[hidden]')) {
+                const items = [...document.querySelectorAll('.top.lesson .items button')];
+                items.find(item => item.textContent.replaceAll('ŧ', '') === 'Events and rules')?.click();
+                return false;
+            }
             const views = [...document.querySelectorAll('.panel > .segments button')];
-            const view = views.find(button => button.textContent === arguments[0].replace('Events', 'History'));
+            const view = views.find(button => button.textContent.replaceAll('ŧ', '') === arguments[0].replace('Events', 'History'));
             const tab = document.getElementById(`tab-${arguments[0]}`) ?? document.getElementById('tab-Events');
             if (view) view.click(); else if (tab?.getAttribute('aria-selected') === 'false') tab.click();
             return false";
