@@ -187,7 +187,7 @@ impl Page {
     /// Opens a tab of the panel, unless it is open. A lesson shows its tabs only after "Events and rules" in its menu.
     pub async fn show_tab(&self, name: &str) {
         self.record_action(format!("opens the tab {name}"));
-        let script = "if (document.querySelector('main')?.dataset.tab === arguments[0]) return true;
+        let script = "if (document.querySelector('main.middle')?.dataset.tab === arguments[0]) return true;
             if (document.querySelector('section.details[hidden]')) {
                 const items = [...document.querySelectorAll('.top.lesson .items button')];
                 items.find(item => item.textContent.replaceAll('ŧ', '') === 'Events and rules')?.click();
@@ -207,7 +207,7 @@ impl Page {
     /// Closes the panel, if it is open.
     pub async fn close_panel(&self) {
         let script = "document.querySelector('.sheet:not([hidden]) > header button')?.click();
-            return !document.querySelector('main[data-tab]')";
+            return !document.querySelector('main.middle[data-tab]')";
         self.wait_until("the panel is closed", async |page| page.eval(script).await)
             .await;
     }
@@ -302,7 +302,7 @@ impl Page {
 
     /// Returns the number of runs in the session.
     pub async fn run_count(&self) -> usize {
-        self.eval("return Number(document.querySelector('main').dataset.runs ?? 1)")
+        self.eval("return Number(document.querySelector('main.middle')?.dataset.runs ?? 1)")
             .await
     }
 
