@@ -106,7 +106,7 @@ impl Page {
     /// Opens the collapsed `<details>` group that hides the control with this name, if there is one.
     async fn unfold(&self, name: &str) {
         let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks, .rest):not([open]) :is(button, select, summary, input)'))
-                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks, .rest):not([open])').open = true;
+                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks, .rest):not([open])')?.setAttribute('open', '');
             return null";
         self.eval_with::<()>(script, vec![name.into()]).await;
     }
