@@ -57,7 +57,9 @@ const INSTRUMENTATION: &str = r"
 /// the panel does not cover the stage.
 const OPEN_PANELS: &str = r"
   try {
-    if (window === top && innerWidth > 860 && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
+    // An emulated phone is 980 pixels wide until the page's viewport tag is parsed.
+    const isWide = innerWidth > 860 && navigator.maxTouchPoints === 0;
+    if (window === top && isWide && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
       localStorage.setItem('paxos-panels', 'Events');
     }
   } catch {}
