@@ -13,7 +13,7 @@ const DESKTOP: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
 /// The selector for the controls of an open card: the popover with the details of a selected process or message. An
 /// open card covers part of the page, so only its own controls can be checked then.
-const CARD: &str = ".popover :is(button, input)";
+const CARD: &str = ".popover :is(button, input, summary)";
 
 /// Asserts that the page fits the screen's width, and that every control is uncovered and large enough to tap.
 pub async fn assert_fits(page: &Page, width: u32) {
@@ -148,7 +148,7 @@ fn everything_fits_on_a_desktop() {
 }
 
 #[test]
-fn status_line_is_not_covered_by_the_palette_or_legend() {
+fn status_line_is_not_covered_by_the_dock_or_legend() {
     browser_test(async |page| {
         for (width, height) in [DESKTOP, (1024, 768), PHONE] {
             page.set_viewport(width, height).await;
@@ -164,11 +164,11 @@ fn status_line_is_not_covered_by_the_palette_or_legend() {
             let free: Vec<bool> = page
                 .eval(
                     "const said = [...document.querySelectorAll('.status p')].map(e => e.getBoundingClientRect());
-                    return [...document.querySelectorAll('.build button, .legend li')].map(e => e.getBoundingClientRect())
+                    return [...document.querySelectorAll('.dock button, .legend li')].map(e => e.getBoundingClientRect())
                         .map(b => said.every(p => b.bottom <= p.top || b.top >= p.bottom || b.right <= p.left || b.left >= p.right))",
                 )
                 .await;
-            assert_eq!(free, [true; 8], "on {width} by {height}");
+            assert_eq!(free, [true; 12], "on {width} by {height}");
             assert!(page.obstacle().await.is_some());
         }
     });
@@ -405,25 +405,20 @@ async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32))
     }
     page.select_process("A").await;
     look("in the middle of a run").await;
-    // On a phone, the process's card covers the tabs.
     page.press_key(site_tests::key::ESCAPE).await;
-    for tab in ["Rules", "Messages", "State", "Events"] {
-        page.click_button(tab).await;
-        look("with another tab").await;
+    for tab in ["Rules", "Messages", "State", "Events", "Settings", "Check"] {
+        page.show_tab(tab).await;
+        look(tab).await;
     }
-    page.show_tab("Settings").await;
-    look("with a card").await;
-    page.show_tab("Settings").await;
+    page.close_panel().await;
+    page.click_button("Partition").await;
+    look("with a tool").await;
+    page.click_button("Cancel").await;
 
     page.play_until_learned("Hello").await;
     look("when the value is learned").await;
 
-    for (button, closes) in [
-        ("Challenges", "Close challenges"),
-        ("Share", "Close share"),
-        ("Help", "Close help"),
-        ("Check every schedule", "Close the model checker"),
-    ] {
+    for (button, closes) in [("Share", "Close share"), ("Help", "Close help")] {
         page.click_in_menu("More", button).await;
         page.button(closes).await;
         look(button).await;
@@ -432,7 +427,10 @@ async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32))
     page.click_button("Scenarios: Hello").await;
     page.button("Close scenarios").await;
     look("with the library").await;
-    page.click_button("Close scenarios").await;
+    page.click_button("Challenges").await;
+    page.button("Close challenges").await;
+    look("with the challenges").await;
+    page.click_button("Close challenges").await;
 
     page.eval::<()>("document.querySelector('.middle').scrollTop = 0; return null")
         .await;

@@ -77,7 +77,7 @@ fn multi_paxos_article_finds_and_embeds_a_counterexample() {
         let choose = "const rule = document.querySelector('.check select[name=rule]');
             rule.value = 'takes-one-whole-log'; rule.scrollIntoView({ behavior: 'instant' }); return null";
         page.eval::<()>(choose).await;
-        page.show_tab("Check").await;
+        page.click_button("Check every schedule").await;
         page.wait_until("two commands in a slot are found", async |page| {
             let says: String = page
                 .eval("return document.querySelector('.check .verdict').innerText")
@@ -356,7 +356,7 @@ fn final_check_finds_the_shortest_counterexample() {
         let page = page.with_timeout(Duration::from_secs(60));
         open_article(&page, 390, 844, "dark").await;
         let verdict = "return document.querySelector('.verdict').textContent";
-        page.show_tab("Check").await;
+        page.click_button("Check every schedule").await;
         page.wait_until("unmodified Paxos is safe", async |page| {
             page.eval::<String>(verdict).await == "No schedule chooses two values."
         })
@@ -367,7 +367,7 @@ fn final_check_finds_the_shortest_counterexample() {
         assert_eq!(states, "185,369");
         page.select_option("Paxos", 2).await;
         assert_eq!(page.eval::<String>(verdict).await, "");
-        page.show_tab("Check").await;
+        page.click_button("Check every schedule").await;
         page.wait_until("the broken rule causes a violation", async |page| {
             page.eval::<String>(verdict)
                 .await

@@ -67,7 +67,9 @@ fn table_opens_on_request_and_marks_the_chosen_ballot() {
             page.eval::<bool>("return !document.querySelector('.ballots')")
                 .await
         );
-        page.click_button("Ballot table").await;
+        page.show_tab("Settings").await;
+        page.field("Ballot table with the cluster").await.click().await.unwrap();
+        page.close_panel().await;
         page.play_until_learned("Hello").await;
         wait_for_js(
             &page,

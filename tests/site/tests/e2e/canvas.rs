@@ -123,6 +123,10 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     for name in ["Add acceptor", "Add acceptor", "Add proposer"] {
         press(name).await;
     }
+    // A finger does not focus the new field, because the keyboard would cover the cluster.
+    if matches!(pointer, Pointer::Touch) {
+        tap(page.center_of("[data-owner=Q]").await).await;
+    }
     write("Value for Q", "dogs").await;
     tap(page.center_of("[data-owner=P]").await).await;
     write("Value for P", "cats").await;
@@ -146,8 +150,8 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
         "document.documentElement.dataset.playing === 'true'",
     )
     .await;
-    tap(page.center_of("[data-flight]:last-child .touch").await).await;
     press("Drop").await;
+    tap(page.center_of("[data-flight]:last-child .touch").await).await;
     press("Partition").await;
     wait_for_js(
         page,
@@ -253,7 +257,11 @@ fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
         page.press_key(key::ENTER).await;
         page.tab_to("Prepare 1.P from P to B").await;
         page.press_key(key::ENTER).await;
-        page.tab_to("Drop").await;
+        let in_bar = "return document.activeElement.closest('.popover') !== null";
+        page.tab_until("Drop has the focus in the bar", async |page| {
+            page.focused_name().await == "Drop" && page.eval(in_bar).await
+        })
+        .await;
         page.press_key(key::ENTER).await;
         wait_for_js(
             &page,
@@ -266,8 +274,8 @@ fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
         page.press_key(key::ENTER).await;
         wait_for_js(
             &page,
-            "the sides can be picked",
-            "document.activeElement.matches('.sides button')",
+            "a process can be picked",
+            "document.activeElement.matches('.targets-processes .process')",
         )
         .await;
         page.press_key(key::ENTER).await;
@@ -284,29 +292,86 @@ fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
 }
 
 #[test]
-fn panels_open_on_demand_stay_open_beside_a_card_and_are_remembered() {
+fn the_panel_stays_open_beside_a_card_and_is_remembered() {
     browser_test(async |page| {
         open_sandbox(&page, (1280, 800), "Let me build").await;
-        for panel in ["Events", "Diagram", "Check every schedule"] {
-            page.click_button(panel).await;
-        }
-        let all = "['.log', 'svg.diagram', '.checker'].every(part => document.querySelector(part)?.checkVisibility())";
+        page.click_button("Diagram").await;
+        let only_diagram = "document.querySelector('svg.diagram')?.checkVisibility() && !document.querySelector('.log')";
         let node = page.position_of("B").await;
         page.right_click(node).await;
         let crash = page.position_of_button("Crash B").await;
         assert!(crash.distance(node) < 260.0, "the card is at its node");
-        wait_for_js(&page, "all panels are open", all).await;
+        wait_for_js(&page, "the diagram is open", only_diagram).await;
         page.open("").await;
-        wait_for_js(&page, "all panels are open again", all).await;
-        page.click_button("Close the details").await;
-        page.show_tab("Diagram").await;
+        wait_for_js(&page, "the diagram is open again", only_diagram).await;
+        page.click_button("Close the panel").await;
         page.open("?scenario=duel").await;
         wait_for_js(
             &page,
-            "the closed panels stay closed",
+            "the closed panel stays closed",
             "!document.querySelector('.log, svg.diagram')",
         )
         .await;
+    });
+}
+
+/// Drags B, and asserts that its card is under the pointer before it is released.
+async fn assert_card_follows(page: &Page, pointer: Pointer) {
+    let record = "addEventListener('pointerup', () => {
+            const box = document.querySelector('[data-process=B] .outline').getBoundingClientRect();
+            window.held = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+        }, { capture: true, once: true });
+        return null";
+    let (from, to) = (page.position_of("B").await, page.free_spot().await);
+    page.eval::<()>(record).await;
+    page.drag(pointer, from, to).await;
+    let held: Point = page.eval("return window.held").await;
+    assert!(held.distance(to) <= 3.0, "{held:?} is not at {to:?}");
+}
+
+/// Returns the area of each control of the transport bar, except the branch switch.
+async fn transport_areas(page: &Page) -> Vec<[f64; 4]> {
+    page.eval(
+        "return [...document.querySelectorAll('.controls :is(button, input, select)')]
+            .filter(control => !control.closest('.branch-switch') && control.checkVisibility())
+            .map(control => control.getBoundingClientRect()).map(box => [box.x, box.y, box.width, box.height])",
+    )
+    .await
+}
+
+#[test]
+fn a_pointer_drags_crashes_and_drops_and_a_new_branch_moves_no_control() {
+    browser_test(async |page| {
+        for (size, pointer) in [
+            ((1280, 800), Pointer::Mouse),
+            ((390, 844), Pointer::Touch),
+            ((360, 640), Pointer::Touch),
+        ] {
+            open_sandbox(&page, size, "Let me build").await;
+            let press = async |name| page.tap(pointer, page.position_of_button(name).await).await;
+            assert_card_follows(&page, pointer).await;
+
+            page.step().await;
+            press("Drop").await;
+            let message = page.center_of("[data-flight] .touch").await;
+            page.tap(pointer, message.offset(0.0, 26.0)).await;
+            let two_left = "document.querySelectorAll('[data-flight]').length === 2";
+            wait_for_js(&page, "a message is dropped", two_left).await;
+
+            page.step().await;
+            page.press_key(key::HOME).await;
+            page.wait_until("the run is rewound", async |page| page.time().await == 0.0)
+                .await;
+            let before = transport_areas(&page).await;
+            assert!(before.len() >= 5, "{before:?}");
+            press("Crash").await;
+            page.tap(pointer, page.position_of("A").await).await;
+            page.wait_until("A is down", async |page| !page.is_up("A").await)
+                .await;
+            assert_eq!(page.options("Branch").await.len(), 2);
+            assert_eq!(transport_areas(&page).await, before, "at {size:?}");
+            page.clear_storage().await;
+        }
     });
 }
 

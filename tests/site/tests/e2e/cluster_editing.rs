@@ -95,10 +95,10 @@ fn each_role_can_be_added() {
     });
 }
 
-/// Stores the center and the width of the dragged icon just before it is dropped.
+/// Stores the center and the width of the dragged card just before it is dropped.
 const RECORD_GHOST: &str = "window.ghost = null;
     new MutationObserver(() => {
-        const box = document.querySelector('.ghost .sign > *')?.getBoundingClientRect();
+        const box = document.querySelector('.ghost .outline')?.getBoundingClientRect();
         if (box) window.ghost = [box.x + box.width / 2, box.y + box.height / 2, box.width];
     }).observe(document.querySelector('.palette'), { subtree: true, childList: true, attributes: true });
     return null";
@@ -121,8 +121,8 @@ fn process_dragged_from_the_palette_lands_at_the_pointer() {
             let process = wait_for_new_process(&page, &before).await;
             let [x, y, width] = page.eval::<[f64; 3]>("return window.ghost").await;
             assert!(
-                Point { x, y }.distance(spot) < TOLERANCE && (24.0..=64.0).contains(&width),
-                "the dragged icon is {width} px wide at {x}, {y}, and the pointer at {spot:?}"
+                Point { x, y }.distance(spot) < TOLERANCE && width >= 24.0,
+                "the dragged card is {width} px wide at {x}, {y}, and the pointer at {spot:?}"
             );
             assert!(
                 page.with_role(role).await.contains(&process),

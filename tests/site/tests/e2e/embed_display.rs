@@ -239,10 +239,8 @@ fn touch_steps_through_notes_and_crashes_a_process() {
         page.click_button("Crash A").await;
         page.wait_until("A is down", async |page| !page.is_up("A").await)
             .await;
-        assert!(
-            !page.has_button("Close the card of A").await,
-            "the card has closed"
-        );
+        let has_closed = "return !document.querySelector('.popover')";
+        assert!(page.eval::<bool>(has_closed).await, "the bar has closed");
         page.play().await;
         page.wait_until("a value is learned without A", async |page| {
             page.state().await.learned.is_some()
@@ -354,7 +352,7 @@ fn full_controls_are_usable_and_accessible() {
             async |page| page.has_button("Crash, forgetting the vote").await,
         )
         .await;
-        page.click_button("Close the card of A").await;
+        page.press_key(key::ESCAPE).await;
         assert!(page.has_button("Undo").await);
         page.select_option("Speed", 6).await;
         page.play_until_learned("Hello").await;

@@ -122,16 +122,16 @@ fn a_translated_lesson_has_no_stale_text_and_keeps_its_names() {
 }
 
 #[test]
-fn the_badge_shows_a_violation_during_playback() {
+fn the_status_shows_a_violation_during_playback() {
     browser_test(async |page| {
         page.open("?scenario=own-value-always&speed=4").await;
         let watch = "new MutationObserver(() => {
-                if (document.querySelector('.badge.wrong')) window.wasPlaying ??= !!document.querySelector('.stage:not(.still)');
-            }).observe(document.body, { subtree: true, attributeFilter: ['class'] });
+                if (document.querySelector('.outcome .obstacle')) window.wasPlaying ??= !!document.querySelector('.stage:not(.still)');
+            }).observe(document.body, { subtree: true, childList: true });
             return null";
         page.eval::<()>(watch).await;
         page.play().await;
-        wait_for_text(&page, ".badge.wrong", "violated").await;
+        wait_for_text(&page, ".status", "Two values are chosen").await;
         assert!(page.eval::<bool>("return window.wasPlaying").await);
     });
 }

@@ -101,7 +101,7 @@ fn play_starts_the_first_lesson_and_history_navigates() {
         })
         .await;
         assert!(is_lesson(&page).await);
-        let beside = "return document.querySelector('.details, .palette, .timeline') === null";
+        let beside = "return document.querySelector('.details:not([hidden]), .palette, .timeline') === null";
         assert!(page.eval::<bool>(beside).await, "no tool is open");
         go_back(&page).await;
         page.wait_until("the front page is shown", is_front_page)
@@ -227,7 +227,7 @@ fn challenge_opens_in_the_sandbox_and_records_the_moves() {
                 .await
         })
         .await;
-        page.click_button("Challenges").await;
+        page.click_in_scenarios("Challenges").await;
         page.wait_until("the number of moves is listed", async |page| {
             page.eval("return document.querySelector('dialog[open]')?.innerText.includes('✓ Solved in 1 move') ?? false")
                 .await

@@ -97,12 +97,8 @@ async fn open_all_panels(page: &Page) {
         .await
     })
     .await;
-    for tab in ["Rules", "Messages", "State", "Events"] {
-        page.eval_with::<()>(
-            "[...document.querySelectorAll('[role=tab]')].find(t => t.textContent.startsWith(arguments[0]))?.click(); return null",
-            vec![tab.into()],
-        )
-        .await;
+    for tab in ["Rules", "Diagram", "Messages", "State", "Events"] {
+        page.show_tab(tab).await;
     }
 }
 

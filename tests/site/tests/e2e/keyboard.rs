@@ -19,6 +19,13 @@ async fn wait_for_playing(page: &Page, playing: bool) {
         .await;
 }
 
+async fn wait_for_focus(page: &Page, name: &str) {
+    page.wait_until(&format!("{name:?} has the focus"), async |page| {
+        page.focused_name().await == name
+    })
+    .await;
+}
+
 /// Moves to a control with Tab, and activates it with Enter.
 async fn press_by_key(page: &Page, name: &str) {
     page.tab_to(name).await;
@@ -140,7 +147,7 @@ fn cluster_is_edited_crashed_and_run_with_keys_alone() {
 /// the "More" menu that contains the button.
 fn opener(button: &str) -> &str {
     match button {
-        "Challenges" | "Embed" | "Help" => "More",
+        "Help" => "More",
         shown => shown,
     }
 }
@@ -219,19 +226,19 @@ fn whole_session_works_with_keys_alone() {
         for button in [
             "Scenarios: A late proposer adopts the chosen value",
             "Share",
-            "Embed",
             "Help",
         ] {
             assert_dialog_returns_focus(&page, button).await;
         }
-        press_by_key(&page, "Check every schedule").await;
+        for button in ["Share", "Put it in a post", "Embed in your page", "Close embed"] {
+            press_by_key(&page, button).await;
+        }
+        wait_for_focus(&page, "Share").await;
+        page.show_tab_by_key("Check").await;
         press_by_key(&page, "Check").await;
         wait_for_check(&page, "holds").await;
-        press_by_key(&page, "Close the model checker").await;
-        page.wait_until("the focus is back", async |page| {
-            page.focused_name().await == "Check every schedule"
-        })
-        .await;
+        press_by_key(&page, "Close the panel").await;
+        wait_for_focus(&page, "Check every schedule").await;
     });
 }
 
@@ -239,8 +246,8 @@ fn whole_session_works_with_keys_alone() {
 fn enter_on_a_process_focuses_its_card_even_with_a_panel_open() {
     browser_test(async |page| {
         page.open("").await;
-        for panel in ["Check every schedule", "Settings"] {
-            press_by_key(&page, panel).await;
+        for panel in ["Check", "Settings"] {
+            page.show_tab_by_key(panel).await;
             page.tab_until("A has the focus", async |page| {
                 focused_process(page).await == "A"
             })
@@ -263,18 +270,17 @@ fn enter_on_a_process_focuses_its_card_even_with_a_panel_open() {
 fn closing_a_panel_returns_the_focus_to_its_button() {
     browser_test(async |page| {
         page.open("").await;
-        let closes = async |page: &Page, button: &str, close: &str| {
-            press_by_key(page, button).await;
-            press_by_key(page, close).await;
-            page.wait_until("the focus is back", async |page| {
-                page.focused_name().await == opener(button)
-            })
-            .await;
-        };
-        closes(&page, "Challenges", "Close challenges").await;
-        closes(&page, "Settings", "Close the settings").await;
-        closes(&page, "Check every schedule", "Close the model checker").await;
+        for button in ["Scenarios: Hello", "Challenges", "Close challenges"] {
+            press_by_key(&page, button).await;
+        }
+        wait_for_focus(&page, "Scenarios: Hello").await;
+        for (tab, name) in [("Settings", "Settings"), ("Check", "Check every schedule")] {
+            page.show_tab_by_key(tab).await;
+            press_by_key(&page, "Close the panel").await;
+            wait_for_focus(&page, name).await;
+        }
 
+        press_by_key(&page, "Scenarios: Hello").await;
         press_by_key(&page, "Challenges").await;
         page.tab_until("the impossible challenge has the focus", async |page| {
             page.focused_name()
@@ -283,27 +289,19 @@ fn closing_a_panel_returns_the_focus_to_its_button() {
         })
         .await;
         page.press_key(key::ENTER).await;
-        // The verdict solves the challenge, which removes the button that opened the panel. The focus then goes to the
-        // stage (the drawing of the cluster) instead.
+        // The verdict solves the challenge, which removes the button that opened the panel. The focus goes to the tab.
         press_by_key(&page, "Ask the model checker").await;
         wait_for_check(&page, "holds").await;
-        press_by_key(&page, "Close the model checker").await;
-        page.wait_until("the focus is on the stage", async |page| {
-            page.focused_name().await == "Cluster"
-        })
-        .await;
-        press_by_key(&page, "Check every schedule").await;
-        page.wait_until("the model checker is open", async |page| {
-            page.eval("return document.querySelector('[data-check]') !== null")
-                .await
-        })
-        .await;
-        press_by_key(&page, "Check every schedule").await;
-        page.wait_until("the model checker is closed", async |page| {
-            page.eval("return document.querySelector('[data-check]') === null")
-                .await
-        })
-        .await;
+        press_by_key(&page, "Close the panel").await;
+        wait_for_focus(&page, "Check every schedule").await;
+        for is_open in [true, false] {
+            page.press_key(key::ENTER).await;
+            page.wait_until("the tab toggles the model checker", async |page| {
+                let script = "return document.querySelector('[data-check]').checkVisibility()";
+                page.eval::<bool>(script).await == is_open
+            })
+            .await;
+        }
     });
 }
 
@@ -397,7 +395,7 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
         let script = "const done = arguments[arguments.length - 1];
             let now = Date.now();
             Date.now = () => now += 20;
-            const dialog = document.querySelector('dialog.goals');
+            const dialog = document.querySelector('dialog.share');
             const isOpenAfter = button => new Promise(resolve => {
               new MutationObserver(async () => {
                 for (let microtask = 0; microtask < 20; microtask++) await null;
@@ -405,7 +403,7 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
               }).observe(dialog, { childList: true });
               document.querySelector(button).click();
             });
-            (async () => done([await isOpenAfter('.opens-goals'), await isOpenAfter('dialog.goals header button')]))()";
+            (async () => done([await isOpenAfter('.opens-share'), await isOpenAfter('dialog.share header button')]))()";
         assert_eq!(
             page.eval_with_callback::<[bool; 2]>(script).await,
             [true, false]
