@@ -80,6 +80,15 @@ impl Page {
         .await;
     }
 
+    /// Like [`Page::tab_to`], for a button in the bar of a selection. The dock may have one with the same name.
+    pub async fn tab_to_in_bar(&self, name: &str) {
+        let in_bar = "return document.activeElement.closest('.popover') !== null";
+        self.tab_until(&format!("{name:?} has the focus in the bar"), async |page| {
+            page.eval(in_bar).await && page.focused_name().await == name
+        })
+        .await;
+    }
+
     /// Opens a tab of the panel with Tab and the arrow keys, and leaves the focus on it.
     pub async fn show_tab_by_key(&self, name: &str) {
         let on_tab = "return document.activeElement.matches('[role=tab]')";

@@ -211,6 +211,7 @@ fn whole_session_works_with_keys_alone() {
             state.learned.as_deref() == Some("Hello") && !state.playing
         })
         .await;
+        page.show_tab_by_key("Diagram").await;
         page.tab_to("Time").await;
         let moment = async |page: &Page| -> String {
             page.eval("return document.activeElement.ariaValueText")
@@ -377,7 +378,8 @@ fn focus_stays_nearby_after_holding_or_dropping_a_message() {
             page.focused_name().await == "Release"
         })
         .await;
-        press_by_key(&page, "Drop").await;
+        page.tab_to_in_bar("Drop").await;
+        page.press_key(key::ENTER).await;
         page.wait_until("the focus is still in the list", async |page| {
             page.eval("return document.activeElement.closest('.in-flight') !== null")
                 .await
