@@ -63,8 +63,8 @@ pub struct HeaderParts {
     pub brand: fn(&Dispatch) -> Html,
     /// The dialog that lists what can be opened.
     pub library: Draw,
-    /// The menu's link to the code editor.
-    pub edit_as_code: fn(&Page) -> Html,
+    /// The menu's links to the other build.
+    pub menu_links: fn(&Page) -> Html,
     /// The accessible name of the Compare button.
     pub compare_label: &'static str,
     /// The part of Help that explains the protocol.
@@ -119,8 +119,6 @@ pub struct SideColumnParts {
     pub class: Option<&'static str>,
     /// Whether the open tab is saved for the next visit.
     pub saves_panels: bool,
-    /// The switch between the protocols and the code editor.
-    pub protocols: Draw,
     /// The Text tab.
     pub text: Draw,
     /// The cards that come first in the side column. The callback starts the model checker.

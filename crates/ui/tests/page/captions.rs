@@ -89,6 +89,20 @@ fn a_fault_says_what_it_means_for_quorums() {
         caption(&user),
         "The network splits, and no proposer can reach a quorum."
     );
+    user.edit(ClusterAction::Do(Command::Restart {
+        process: user.id("A"),
+    }));
+    user.edit(ClusterAction::Do(Command::Partition {
+        groups: vec![
+            vec![user.id("A"), user.id("P")],
+            vec![user.id("B"), user.id("C")],
+        ],
+    }));
+    user.crash("A");
+    assert_eq!(
+        caption(&user),
+        "A crashes, and no proposer can reach a quorum."
+    );
     user.edit(ClusterAction::Do(Command::Heal { link: None }));
     assert_eq!(
         caption(&user),

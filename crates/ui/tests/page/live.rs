@@ -149,7 +149,7 @@ fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
 }
 
 #[test]
-fn switching_back_returns_to_the_run_that_was_left() {
+fn a_new_cluster_is_new_and_keeps_the_run_that_was_left() {
     let mut user = User::open("speed=16");
     user.edit(ClusterAction::SetChaos(true));
     user.wait_until("there are faults", |user| user.run().commands().count() > 3);
@@ -157,7 +157,8 @@ fn switching_back_returns_to_the_run_that_was_left() {
     user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
     assert!(user.page.scenario().setup.protocol.has_log());
     user.act(Action::Open(OpenAction::Starter(ProtocolName::Paxos)));
-    assert_eq!(user.run().id(), left);
+    assert!(user.run().is_fresh());
+    assert!(user.page.session.borrow().get(left).is_some());
 }
 
 #[test]
@@ -284,7 +285,7 @@ fn switching_protocols_says_where_an_edited_cluster_went() {
     let mut user = User::open("");
     user.add(Roles::ACCEPTOR);
     user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
-    assert!(user.has_notice("Run 1 is saved"));
+    assert!(user.has_notice("saved in the list of scenarios"));
 }
 
 #[test]

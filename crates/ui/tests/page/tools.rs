@@ -1,5 +1,6 @@
 //! The dock's tools, the button on a proposer, and the panel.
 
+use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::Roles;
 use paxos_ui::state::{
     Action, ClusterAction, Mode, OpenAction, Screen, ScreenAction, StageItem, Tab, TimeAction,
@@ -38,6 +39,21 @@ fn a_new_proposer_gets_a_value_only_before_the_run_begins() {
     user.play();
     user.edit(ClusterAction::Add(Roles::PROPOSER, None));
     assert_eq!(user.page.draft(user.id("R")), "");
+}
+
+#[test]
+fn new_acceptors_line_up_and_leave_a_moved_one_where_it_is() {
+    let mut user = duel();
+    let (moved, place) = (user.id("A"), Place { x: 330.0, y: 300.0 });
+    user.edit(ClusterAction::Move(moved, place));
+    user.add(Roles::ACCEPTOR);
+    user.add(Roles::ACCEPTOR);
+    let place_of = |name| user.page.places()[usize::from(user.id(name).0)];
+    assert_eq!(place_of("A"), place);
+    assert_eq!(
+        ["C", "D", "E"].map(|name| place_of(name).x),
+        [place_of("B").x; 3]
+    );
 }
 
 #[test]

@@ -231,7 +231,12 @@ fn whole_session_works_with_keys_alone() {
         ] {
             assert_dialog_returns_focus(&page, button).await;
         }
-        for button in ["Share", "Put it in a post", "Embed in your page", "Close embed"] {
+        for button in [
+            "Share",
+            "Put it in a post",
+            "Embed in your page",
+            "Close embed",
+        ] {
             press_by_key(&page, button).await;
         }
         wait_for_focus(&page, "Share").await;

@@ -21,7 +21,6 @@ pub fn settings(page: &Page, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     html! {
         <section class="settings" aria-label={t!("Settings")}>
-            { (PARTS.side.protocols)(page, dispatch) }
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>

@@ -81,7 +81,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
 /// Draws the speed, manual delivery and Add note. A low phone has them in its menu instead of the transport bar.
 pub fn options(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
-        <div class="options">
+        <div class="run-options">
             { speed(page, dispatch) }
             if page.embed.is_none() && page.is_sandbox() { { manual_switch(page, dispatch) }{ add_note(page, dispatch) } }
         </div>

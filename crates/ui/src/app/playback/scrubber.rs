@@ -51,6 +51,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             Mark::Note => ("step", "•"),
             Mark::Fault => ("fault", "×"),
             Mark::Choice => ("choice", "◆"),
+            Mark::Conflict => ("clash", "◆"),
         };
         html! { <text {class} x={x(at)} y={if mark == Mark::Note { "36" } else { "10" }}>{ sign }</text> }
     };

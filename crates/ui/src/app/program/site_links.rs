@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::state::{Dispatch, Page};
+use crate::app::widgets::icon::icon;
 use crate::view::registry::{SANDBOXES, profile};
 
 /// Draws the name of the site, which leads to the front page.
@@ -11,18 +12,13 @@ pub fn brand(_: &Dispatch) -> Html {
 }
 
 /// Draws the links to the sandboxes of the built-in protocols.
-pub fn protocols(_: &Page, _: &Dispatch) -> Html {
+pub fn sandboxes(_: &Page) -> Html {
     let link = |protocol| {
         let profile = profile(protocol);
         let href = profile
             .starter
             .map_or("./?sandbox".into(), |id| format!("./?scenario={id}"));
-        html! { <a {href}>{ profile.sandbox }</a> }
+        html! { <a {href}>{ icon(icondata_lu::LuSquarePen) }{ format!("{} sandbox", profile.sandbox) }</a> }
     };
-    html! {
-        <div class="protocols segments" role="group" aria-label="Protocol">
-            { for SANDBOXES.map(link) }
-            <button type="button" aria-pressed="true">{ "Your code" }</button>
-        </div>
-    }
+    SANDBOXES.into_iter().map(link).collect()
 }

@@ -96,7 +96,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         <>
             // The event list has the output too, and leaves the stage little room.
             if page.tab() != Some(Tab::Events) { { output(run) } }
-            <div class="status" role="status">{ step }<p {class} data-obstacle={(class == "obstacle").then_some("violation")}>{ look.prose(&text) }</p>{ suggestions(page, dispatch, advice.moves) }</div>
+            <div class="status" role="status">{ step }<p {class} data-obstacle={(class == "obstacle").then_some("violation")}>{ look.prose(&text) }</p>{ suggestions(dispatch, advice.moves) }</div>
             if !has_caption {
                 <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&just_done(run)) }</p>
             }

@@ -83,6 +83,8 @@ pub struct ValueFieldProps {
     pub is_idle: bool,
     /// Whether the proposer is selected, which sends typing here.
     pub is_selected: bool,
+    /// Whether only the name stands above the field.
+    pub has_free_title: bool,
     pub dispatch: Dispatch,
 }
 
@@ -127,7 +129,9 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     };
     // The button is beside the field, or else above it and beside the name, or else only an icon.
     let is_beside = props.area.w >= ROOM_FOR_LABEL;
-    let is_above = !is_beside && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE;
+    let is_above = !is_beside
+        && props.has_free_title
+        && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE;
     let is_vacant = props.is_idle || !props.text.is_empty();
     let class = classes!(
         is_vacant.then_some("vacant"),

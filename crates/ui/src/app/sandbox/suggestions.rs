@@ -8,7 +8,7 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{plain_button, press};
 
 /// Draws a button for each labeled action.
-pub fn suggestions(_: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
+pub fn suggestions(dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
     let offer = |(label, action): (String, Action)| {
         // The button is about to disappear. Focus the next step of building a cluster, or else Play.
         let next = match action {

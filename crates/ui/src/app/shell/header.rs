@@ -41,7 +41,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
                     { any_rule(dispatch) }
                     if page.shows_notes() && Page::HAS_QUIZ { { quiz_switch(page, dispatch) } }
                     { presents(dispatch) }
-                    { (PARTS.header.edit_as_code)(page) }
+                    { (PARTS.header.menu_links)(page) }
                     { site_items(page, dispatch, theme) }
                 </Menu>
                 { author(page, dispatch, false) }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
+use crate::app::browser::dom::{ONE_COLUMN, window_size};
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
 use crate::app::dock::{dock, prompt::prompt};
@@ -100,7 +101,7 @@ fn App(props: &AppProps) -> Html {
             <main class={screen_classes(&snapshot)} data-tab={snapshot.tab().map(Tab::name)} data-runs={snapshot.session.borrow().runs().len().to_string()}>
                 if builds { { dock(&snapshot, &dispatch, &svg) } }
                 { theatre(&snapshot, &dispatch, stage, place) }
-                <div class="bottom">
+                <div class="bottom" onpointerdown={uncover_stage(&snapshot, &dispatch)}>
                     if snapshot.lists_next_actions() {
                         <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     } else if snapshot.will_list_next_actions() { <div class="acts-room" /> }
@@ -133,6 +134,21 @@ fn use_immediate_check(page: &UseReducerHandle<Page>) -> (bool, Callback<MouseEv
         dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Check)));
     });
     (*is_wanted, oncheck)
+}
+
+/// Returns the handler that lowers a phone's sheet when the user turns to the playback controls, unless the sheet shows
+/// the run itself.
+fn uncover_stage(page: &Page, dispatch: &Dispatch) -> Option<Callback<PointerEvent>> {
+    if !matches!(page.tab()?, Tab::Rules | Tab::Check | Tab::Settings) {
+        return None;
+    }
+    let dispatch = dispatch.clone();
+    Some(Callback::from(move |_| {
+        let (width, _) = window_size();
+        if width <= ONE_COLUMN {
+            dispatch.dispatch(Action::View(ViewAction::ClosePanel));
+        }
+    }))
 }
 
 /// Returns the classes that select a screen's layout.

@@ -246,9 +246,10 @@ impl Stage {
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
             _ if pressed => {}
-            (Some(line), true) => {
-                partition(&self.positions.figures(self.frame), line, &self.dispatch)
-            }
+            (Some(line), true) => partition(
+                sides(&self.positions.figures(self.frame), line).into(),
+                &self.dispatch,
+            ),
             // A click with the partition tool picks the process under it.
             (Some((at, _)), false) => {
                 let finger = Area { at, w: 4.0, h: 4.0 };
@@ -364,21 +365,23 @@ fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
     Some((slide, at))
 }
 
-/// Partitions the network into the processes on either side of the line.
-fn partition(
+/// Returns the processes on either side of a line.
+pub(super) fn sides(
     figures: &[(ProcessId, (Point, Shape))],
     (from, to): (Point, Point),
-    dispatch: &Dispatch,
-) {
+) -> [Vec<ProcessId>; 2] {
     // The sign of the cross product tells which side of the line a point is on.
-    let left = |point: &Point| {
+    let is_left = |point: &Point| {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
     };
-    let side = |wanted: bool| -> Vec<ProcessId> {
-        let members = figures.iter().filter(|(_, (at, _))| left(at) == wanted);
+    [true, false].map(|wanted| {
+        let members = figures.iter().filter(|(_, (at, _))| is_left(at) == wanted);
         members.map(|&(id, _)| id).collect()
-    };
-    let groups = vec![side(true), side(false)];
+    })
+}
+
+/// Partitions the network into these groups.
+fn partition(groups: Vec<Vec<ProcessId>>, dispatch: &Dispatch) {
     if groups.iter().any(Vec::is_empty) {
         let why = t!("all processes are on one side of that line; draw it between them");
         return dispatch.dispatch(Action::Notice(NoticeAction::Explain(why)));

@@ -124,9 +124,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let stage = use_memo(ByScenario(page.scenario()), |_| {
         RefCell::new(scene::Stage::default())
     });
-    let mut scene = stage
-        .borrow_mut()
-        .scene(&moment, placement, focus(page, page.spotlight(run)));
+    let picked = picked(page, background.line(), &positions, frame);
+    let mut scene = stage.borrow_mut().scene(
+        &moment,
+        placement,
+        focus(page, &picked, page.spotlight(run)),
+    );
     // `written` lists the areas that already have text. Each overlay avoids them, and then adds its own areas.
     let retries = overlays::timers(page, cluster, placement, &scene);
     scene.written.extend(retries.iter().map(|(area, _)| area));
@@ -271,10 +274,27 @@ fn looks(page: &Page, run: &Run) -> Classes {
     )
 }
 
+/// Returns one side of the partition that is being made: the smaller side of a line that is being drawn, or else the
+/// processes that the user has picked.
+fn picked(
+    page: &Page,
+    line: Option<(Point, Point)>,
+    positions: &Positions,
+    frame: Frame,
+) -> Vec<ProcessId> {
+    match line {
+        Some((from, to)) if from != to => {
+            let [left, right] = background::sides(&positions.figures(frame), (from, to));
+            std::cmp::min_by_key(left, right, Vec::len)
+        }
+        _ => page.stage.picked.clone(),
+    }
+}
+
 /// Returns the selected, picked and highlighted items.
-fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
+fn focus<'a>(page: &Page, picked: &'a [ProcessId], spotlight: &'a [About]) -> Focus<'a> {
     let mut focus = Focus {
-        picked: &page.stage.picked,
+        picked,
         spotlight,
         ..Focus::default()
     };

@@ -71,7 +71,7 @@ pub(super) fn fields(
         let is_idle = slot.tint == Tint::Nobody && cluster.planned_value(id).is_none();
         Some(html! {
             <ValueField key={&*spec.name} {id} owner={spec.name.to_string()} name={spec.shown()} {area} text={page.draft(id).to_owned()}
-                is_valid={page.proposal(id).is_ok()} {is_idle} is_selected={page.stage.selected == Some(StageItem::Process(id))} dispatch={dispatch.clone()} />
+                is_valid={page.proposal(id).is_ok()} {is_idle} has_free_title={slots.len() == 1} is_selected={page.stage.selected == Some(StageItem::Process(id))} dispatch={dispatch.clone()} />
         })
     };
     cluster.processes().filter_map(field).collect()

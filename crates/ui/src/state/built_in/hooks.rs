@@ -27,8 +27,6 @@ pub struct Tools {
     pub(super) experiment: Option<Rc<ExperimentForecast>>,
     /// When the caption changes next.
     pub(super) lookahead: Rc<Lookahead>,
-    /// The run that the user last left by switching to another protocol, and the label of that run's sandbox.
-    pub(super) left_by_switch: Option<(RunId, &'static str)>,
     /// The counterexample that was opened last, and the run that was checked.
     pub(super) checked: Option<(RunId, RunId)>,
     /// The number of runs that were loaded from the saved session, alongside the runs that the URL names.

@@ -234,7 +234,7 @@ impl Page {
                     }
                 }
             }
-            OpenAction::Starter(protocol) => self.switch_protocol(protocol),
+            OpenAction::Starter(protocol) => self.open_starter(protocol),
             // A cluster without notes is already fit for the sandbox, so keep it.
             OpenAction::Sandbox if !self.shows_notes() => {}
             OpenAction::Sandbox => self.open_sandbox(false),

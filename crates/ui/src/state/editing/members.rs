@@ -8,9 +8,10 @@
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::history::RunId;
-use crate::scenario::{PLANE_WIDTH, Place, Scenario, built_in, tidy};
+use crate::scenario::{Place, Scenario, built_in, tidy};
 use crate::simulation::{Backoff, Command, Names, Roles, refusal};
-use crate::view::arrange::{in_bow, is_tidy};
+use crate::view::area::Area;
+use crate::view::arrange::{arranged, is_tidy};
 use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 use crate::view::seats::waiting;
@@ -118,42 +119,48 @@ impl Page {
         self.add_or_swap(roles, place, None);
     }
 
-    /// Returns the processes that the user has moved, if all are proposers. They leave a learner's default place free.
-    fn moved_proposers(&self) -> Option<Vec<(ProcessId, Place)>> {
-        let setup = &self.scenario().setup;
-        let usual = in_bow(&setup.processes);
-        let moved = Vec::from_iter(
-            setup
-                .ids()
-                .zip(self.places())
-                .filter(|(id, place)| *place != usual[usize::from(id.0)]),
-        );
-        moved
-            .iter()
-            .all(|&(id, place)| {
-                setup.spec(id).roles == Roles::PROPOSER && place.x < PLANE_WIDTH / 2.0
-            })
-            .then_some(moved)
+    /// Returns the processes that the user has moved, if the others can make room for a new process around them.
+    fn moved_processes(&self, roles: Roles) -> Option<Vec<(ProcessId, Place)>> {
+        let mut tidied = Scenario::clone(&self.scenario());
+        if is_tidy(&tidied) {
+            return Some(Vec::new());
+        }
+        tidied.places = tidy(&tidied.setup.processes);
+        let usual = arranged(&tidied);
+        let places = tidied.setup.ids().zip(self.places());
+        let moved = Vec::from_iter(places.filter(|(id, place)| *place != usual[usize::from(id.0)]));
+        tidied.add(roles, usual[0]);
+        tidied.places = tidy(&tidied.setup.processes);
+        // The size of the stage is not known here, so assume the default size.
+        let frame = Frame::UNMEASURED.canvas(&tidied.setup.processes);
+        let area = |id, place| {
+            Area::around((frame.point(place), frame.shape(tidied.setup.spec(id).roles)))
+        };
+        let is_moved = |id| moved.iter().any(|&(other, _)| other == id);
+        let mut others = tidied
+            .setup
+            .ids()
+            .zip(arranged(&tidied))
+            .filter(|&(id, _)| !is_moved(id));
+        let has_room = others.all(|(id, place)| {
+            moved
+                .iter()
+                .all(|&(other, there)| area(id, place).covers(&area(other, there)) == 0.0)
+        });
+        // Servers that join through the log take their seats in the ring instead.
+        (has_room && !self.changes_through_log()).then_some(moved)
     }
 
-    /// Adds a process, in place of the server `replaces` if that is given, and keeps a tidy cluster tidy.
+    /// Adds a process, in place of the server `replaces` if that is given. Processes that the user has not moved make
+    /// room for it.
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
         (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
         self.stage.picked.clear();
-        let (is_tidy, free) = {
-            let session = self.session.borrow();
-            let scenario = session.run().scenario();
-            let places = self.places();
-            // The size of the stage is not known here, so assume the default size.
-            let frame = Frame::UNMEASURED.canvas(&scenario.setup.processes);
-            let free = free_place(frame, roles, &places);
-            (is_tidy(scenario) && place.is_none(), free)
-        };
-        let kept = if is_tidy {
-            Some(Vec::new())
-        } else {
-            self.moved_proposers()
-                .filter(|_| roles == Roles::LEARNER && place.is_none())
+        let frame = Frame::UNMEASURED.canvas(&self.scenario().setup.processes);
+        let free = free_place(frame, roles, &self.places());
+        let kept = match place {
+            Some(_) => None,
+            None => self.moved_processes(roles),
         };
         let before = self.process_ids().len();
         match replaces {

@@ -36,6 +36,8 @@ pub enum Mark {
     Fault,
     /// A value is chosen.
     Choice,
+    /// A second value is chosen.
+    Conflict,
 }
 
 /// Where a run ends if the user does nothing more, and its key moments.
@@ -129,7 +131,7 @@ impl Forecast {
             );
         }
         // Keep only the last `MAX_MARKS` marks of each kind.
-        for kind in [Mark::Note, Mark::Fault, Mark::Choice] {
+        for kind in [Mark::Note, Mark::Fault, Mark::Choice, Mark::Conflict] {
             let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
             marks.retain(|(its, _)| {
                 excess -= usize::from(*its == kind);
@@ -190,6 +192,11 @@ pub(in crate::state) fn is_fault(command: &Command) -> bool {
 
 fn mark(fact: &Fact) -> Option<Mark> {
     match fact {
+        Fact::Chosen {
+            vote,
+            before: Some(before),
+            ..
+        } if before.value != vote.value => Some(Mark::Conflict),
         Fact::Chosen { .. } => Some(Mark::Choice),
         Fact::Crashed { .. }
         | Fact::Cut { .. }

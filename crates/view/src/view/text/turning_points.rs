@@ -373,12 +373,19 @@ impl Caption<'_> {
             return tp!("{me} crashes, but it is not an acceptor, so no vote is lost.");
         }
         let running = running(cluster);
-        let left = running
+        let left: ProcessSet = running
             .iter()
             .filter(|&id| quorums.is_acceptor(id))
             .collect();
         if !quorums.promises().is_filled_by(&left) || !quorums.votes().is_filled_by(&left) {
             return tp!("{me} crashes, and too few acceptors remain for a quorum.");
+        }
+        // Acceptors on different sides of a cut are of no use as a quorum.
+        if running
+            .iter()
+            .any(|one| left.iter().any(|other| cluster.is_cut(one, other)))
+        {
+            return self.reach(tp!("{me} crashes"));
         }
         tp!(
             "{me} crashes, but a quorum is still up: {acceptors}.",

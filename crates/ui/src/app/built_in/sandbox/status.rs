@@ -16,7 +16,7 @@ use crate::view::title::changed_rules;
 use super::conflict::conflict_card;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
-use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
+use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, Tab, ViewAction};
 use crate::app::widgets::buttons::button;
 
 /// The maximum number of characters of a value that the status line shows.
@@ -77,7 +77,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     };
     // In a lesson this is not a live region, because screen readers announce the lesson's captions instead.
     let role = (page.screen != Screen::Lesson).then_some("status");
-    html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
+    html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(dispatch, moves) }</div> }
 }
 
 /// Draws the sandbox's caption, and below it one row with the outcome so far and the suggested actions.
@@ -134,10 +134,23 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             html! { <p class="open">{ th!("Nothing is chosen yet. {why}") }</p> }
         }
     };
+    // Once Paxos has worked, point to the way to break it.
+    if advice.moves.is_empty()
+        && cluster.chosen().is_some()
+        && page.is_at_rest()
+        && page.challenge.is_none()
+        && setup.rules().is_empty()
+        && !setup.possible_rules().is_empty()
+    {
+        advice.moves.push((
+            t!("Add a bug").into(),
+            Action::View(ViewAction::ShowTab(Tab::Rules)),
+        ));
+    }
     html! {
         <div class="status explains" role="status">
             <div class="caption">{ caption }</div>
-            <div class="outcome">{ outcome }{ violation }{ obstacle }{ suggestions(page, dispatch, advice.moves) }</div>
+            <div class="outcome">{ outcome }{ violation }{ obstacle }{ suggestions(dispatch, advice.moves) }</div>
         </div>
     }
 }
