@@ -330,7 +330,10 @@ impl Page {
                 ...[...(e.labels ?? [])].map(label => label.textContent)];
             const plain = text => String(text ?? '').replace(/\\s+/g, '');
             const modal = document.querySelector('dialog:modal') ?? document;
+            // A tool in the dock may have the name of an action in the bar of a selection. Prefer the action.
+            const actions = [...modal.querySelectorAll('.popover button')].map(action => action.textContent);
             return [...modal.querySelectorAll(arguments[0])]
+                .filter(e => !e.closest('.dock') || !actions.includes(e.textContent))
                 .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[inert]'))
                 .filter(e => sources(e).map(plain).join('').includes(plain(arguments[1])))";
         let arguments = vec![role.candidates().into(), name.into()];

@@ -80,12 +80,23 @@ impl Page {
         .await;
     }
 
+    /// Like [`Page::tab_to`], for a button in the bar of a selection. The dock may have one with the same name.
+    pub async fn tab_to_in_bar(&self, name: &str) {
+        let in_bar = "return document.activeElement.closest('.popover') !== null";
+        self.tab_until(
+            &format!("{name:?} has the focus in the bar"),
+            async |page| page.eval(in_bar).await && page.focused_name().await == name,
+        )
+        .await;
+    }
+
     /// Opens a tab of the panel with Tab and the arrow keys, and leaves the focus on it.
     pub async fn show_tab_by_key(&self, name: &str) {
         let on_tab = "return document.activeElement.matches('[role=tab]')";
         self.tab_until("a tab has the focus", async |page| page.eval(on_tab).await)
             .await;
-        let is_open = "return document.activeElement.matches(`#tab-${arguments[0]}[aria-selected=true]`)";
+        let is_open =
+            "return document.activeElement.matches(`#tab-${arguments[0]}[aria-selected=true]`)";
         self.wait_until(&format!("the tab {name} is open"), async |page| {
             let is_reached: bool = page.eval_with(is_open, vec![name.into()]).await;
             if !is_reached {

@@ -212,7 +212,7 @@ impl Page {
             .await;
     }
 
-    /// Evaluates a script with a tab of the sandbox open, and leaves the panel as it was.
+    /// Evaluates a script with a tab of the sandbox open, and leaves the panel and the focus as they were.
     async fn eval_in_tab<T: serde::de::DeserializeOwned>(&self, tab: &str, script: &str) -> T {
         let shown = "const main = document.querySelector('main.builds');
             return main && !document.querySelector('dialog:modal') ? main.dataset.tab ?? '' : null";
@@ -220,6 +220,8 @@ impl Page {
             Some(before) if before != tab => before,
             _ => return self.eval(script).await,
         };
+        self.eval::<()>("window.focusBeforeTab = document.activeElement; return null")
+            .await;
         self.show_tab(tab).await;
         let result = self.eval(script).await;
         if before.is_empty() {
@@ -227,6 +229,8 @@ impl Page {
         } else {
             self.show_tab(&before).await;
         }
+        let refocus = "document.activeElement.blur(); window.focusBeforeTab.focus({ preventScroll: true }); return null";
+        self.eval::<()>(refocus).await;
         result
     }
 
