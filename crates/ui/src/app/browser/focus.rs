@@ -41,8 +41,9 @@ pub fn focus_next_button() {
 pub fn focus_soon(selector: impl Into<String>) {
     let selector = selector.into();
     after_rendering(Box::new(move || {
-        if let Some(found) = find::<HtmlElement>(&selector) {
-            let _ = found.focus();
+        if let Some(found) = find::<Element>(&selector) {
+            // SVG elements have `focus` too, so the cast is safe.
+            let _ = found.unchecked_ref::<HtmlElement>().focus();
         }
     }));
 }

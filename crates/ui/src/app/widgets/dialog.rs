@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::browser::dom::has_focus;
+use crate::app::browser::dom::{find, has_focus};
 use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::rich_text::with_label;
 use crate::app::state::{Action, Build, Dialog, DialogAction, Dispatch, Page};
@@ -94,10 +94,22 @@ pub fn hidden_dialog(
     html! { <WithButton {dialog} hidden=true {content} dispatch={dispatch.clone()} /> }
 }
 
+/// Returns the button of the dialog that leads to this one, if there is one.
+fn button_leading_to(dialog: Dialog) -> Option<HtmlElement> {
+    match dialog {
+        Dialog::Challenges | Dialog::Trace => find(".opens-scenarios"),
+        Dialog::Embed => find(".opens-share"),
+        _ => None,
+    }
+}
+
 /// If nothing has the focus after a dialog closes, focuses the dialog's button. If that button is hidden in a menu,
 /// focuses the menu's button instead.
-fn give_back_focus(button: &NodeRef) {
-    let Some(button) = button.cast::<HtmlElement>().filter(|_| !has_focus()) else {
+fn give_back_focus(dialog: Dialog, button: &NodeRef) {
+    if has_focus() {
+        return;
+    }
+    let Some(button) = button.cast().or_else(|| button_leading_to(dialog)) else {
         return;
     };
     let _ = button.focus();
@@ -138,7 +150,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
     let full = props.label.as_ref().map(|label| with_label(name, label));
     let (node, button) = (use_node_ref(), use_node_ref());
     let opener = use_mut_ref(|| None::<HtmlElement>);
-    use_modal(props.content.is_some(), &node, &button, &opener);
+    use_modal(dialog, props.content.is_some(), &node, &button, &opener);
     let send = |action: DialogAction| {
         let dispatch = props.dispatch.clone();
         move || dispatch.dispatch(Action::Dialog(action))
@@ -198,6 +210,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
 /// Opens or closes the `dialog` element `node` to match `open`. On closing, the focus returns to its `opener`.
 #[hook]
 fn use_modal(
+    dialog: Dialog,
     open: bool,
     node: &NodeRef,
     button: &NodeRef,
@@ -220,7 +233,7 @@ fn use_modal(
             if let Some(opener) = opener.take() {
                 let _ = opener.focus();
             }
-            give_back_focus(&button);
+            give_back_focus(dialog, &button);
         }
     };
     use_layout_effect(open, Box::new(show));
