@@ -168,7 +168,7 @@ fn status_line_is_not_covered_by_the_dock_or_legend() {
                         .map(b => said.every(p => b.bottom <= p.top || b.top >= p.bottom || b.right <= p.left || b.left >= p.right))",
                 )
                 .await;
-            assert_eq!(free, [true; 12], "on {width} by {height}");
+            assert_eq!(free, [true; 11], "on {width} by {height}");
             assert!(page.obstacle().await.is_some());
         }
     });

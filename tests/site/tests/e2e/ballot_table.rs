@@ -68,7 +68,11 @@ fn table_opens_on_request_and_marks_the_chosen_ballot() {
                 .await
         );
         page.show_tab("Settings").await;
-        page.field("Ballot table with the cluster").await.click().await.unwrap();
+        page.field("Ballot table with the cluster")
+            .await
+            .click()
+            .await
+            .unwrap();
         page.close_panel().await;
         page.play_until_learned("Hello").await;
         wait_for_js(

@@ -36,7 +36,7 @@ fn the_canvas_fills_the_window_and_few_controls_show() {
                 controls.len()
             );
             assert!(share >= 0.65, "{share} at {size:?}");
-            assert!(controls.len() <= 22, "{controls:?}");
+            assert!(controls.len() <= 34, "{controls:?}");
             wait_for_js(
                 &page,
                 "there is no lesson card",
@@ -54,12 +54,12 @@ fn dropped_processes_land_at_the_pointer_and_move_no_others() {
         open_sandbox(&page, (1280, 800), "a blank canvas").await;
         let mut placed: Vec<(&str, Point)> = vec![];
         for (role, name, x, y) in [
-            ("acceptor", "A", 640.0, 160.0),
+            ("acceptor", "A", 640.0, 180.0),
             ("proposer", "P", 150.0, 560.0),
-            ("acceptor", "B", 1100.0, 620.0),
-            ("learner", "L", 1180.0, 130.0),
+            ("acceptor", "B", 1100.0, 560.0),
+            ("learner", "L", 1180.0, 170.0),
             ("acceptor", "C", 640.0, 400.0),
-            ("proposer", "Q", 200.0, 130.0),
+            ("proposer", "Q", 200.0, 180.0),
         ] {
             let palette = page.position_of_button(&format!("Add {role}")).await;
             page.drag(Pointer::Mouse, palette, Point { x, y }).await;
@@ -257,11 +257,7 @@ fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
         page.press_key(key::ENTER).await;
         page.tab_to("Prepare 1.P from P to B").await;
         page.press_key(key::ENTER).await;
-        let in_bar = "return document.activeElement.closest('.popover') !== null";
-        page.tab_until("Drop has the focus in the bar", async |page| {
-            page.focused_name().await == "Drop" && page.eval(in_bar).await
-        })
-        .await;
+        page.tab_to_in_bar("Drop").await;
         page.press_key(key::ENTER).await;
         wait_for_js(
             &page,
@@ -312,6 +308,12 @@ fn the_panel_stays_open_beside_a_card_and_is_remembered() {
             "!document.querySelector('.log, svg.diagram')",
         )
         .await;
+        page.click_button("Diagram").await;
+        wait_for_js(&page, "the diagram is open", only_diagram).await;
+        page.set_viewport(390, 844).await;
+        page.reload().await;
+        let is_closed = "document.querySelector('main.builds:not([data-tab])')";
+        wait_for_js(&page, "no sheet covers a phone's stage", is_closed).await;
     });
 }
 

@@ -101,7 +101,8 @@ fn play_starts_the_first_lesson_and_history_navigates() {
         })
         .await;
         assert!(is_lesson(&page).await);
-        let beside = "return document.querySelector('.details:not([hidden]), .palette, .timeline') === null";
+        let beside =
+            "return document.querySelector('.details:not([hidden]), .palette, .timeline') === null";
         assert!(page.eval::<bool>(beside).await, "no tool is open");
         go_back(&page).await;
         page.wait_until("the front page is shown", is_front_page)

@@ -211,6 +211,7 @@ fn whole_session_works_with_keys_alone() {
             state.learned.as_deref() == Some("Hello") && !state.playing
         })
         .await;
+        page.show_tab_by_key("Diagram").await;
         page.tab_to("Time").await;
         let moment = async |page: &Page| -> String {
             page.eval("return document.activeElement.ariaValueText")
@@ -230,7 +231,12 @@ fn whole_session_works_with_keys_alone() {
         ] {
             assert_dialog_returns_focus(&page, button).await;
         }
-        for button in ["Share", "Put it in a post", "Embed in your page", "Close embed"] {
+        for button in [
+            "Share",
+            "Put it in a post",
+            "Embed in your page",
+            "Close embed",
+        ] {
             press_by_key(&page, button).await;
         }
         wait_for_focus(&page, "Share").await;
@@ -377,7 +383,8 @@ fn focus_stays_nearby_after_holding_or_dropping_a_message() {
             page.focused_name().await == "Release"
         })
         .await;
-        press_by_key(&page, "Drop").await;
+        page.tab_to_in_bar("Drop").await;
+        page.press_key(key::ENTER).await;
         page.wait_until("the focus is still in the list", async |page| {
             page.eval("return document.activeElement.closest('.in-flight') !== null")
                 .await

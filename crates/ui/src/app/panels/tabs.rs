@@ -24,9 +24,15 @@ use crate::base::t;
 /// The storage key of the sandbox's open tab. Its value may have several names, separated by spaces.
 const SAVED: &str = "paxos-panels";
 
-/// Returns the tab that the user left open.
+/// Returns the tab that the user left open, unless its sheet would cover the stage.
 #[cfg(not(feature = "programs"))]
 pub fn saved_tab() -> Option<Tab> {
+    use crate::app::browser::dom::{ONE_COLUMN, window_size};
+
+    let (width, _) = window_size();
+    if width <= ONE_COLUMN {
+        return None;
+    }
     let saved = crate::app::browser::storage::read(SAVED)?;
     let mut tabs = Tab::LISTS.iter().chain(PARTS.side.tabs).copied();
     tabs.find(|tab| saved.split(' ').any(|name| name == tab.name()))
