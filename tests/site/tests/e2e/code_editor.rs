@@ -188,7 +188,7 @@ fn edit_this_as_code_in_the_menu_keeps_the_cluster() {
         page.open("").await;
         page.click_button("Add acceptor").await;
         page.click_button("More").await;
-        let follow_in_this_tab = "const link = document.querySelector('.protocols + a');
+        let follow_in_this_tab = "const link = document.querySelector('.items a[href*=code]');
             link.removeAttribute('target');
             link.click();
             return null";
