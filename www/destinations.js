@@ -172,7 +172,9 @@ function timedDiagram(say) {
     ['svg', t('Download SVG')],
     ['png', t('Download PNG')],
   ];
-  const buttons = formats.map(([format, label]) => button(label, say, async () => (await take(format, 'cluster')).says));
+  const buttons = formats.map(([format, label]) =>
+    button(label, say, async () => (await take(format, 'cluster')).says),
+  );
   return row(t('Timed diagram'), t('The run so far, for slides.'), ...buttons);
 }
 

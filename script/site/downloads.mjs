@@ -33,8 +33,7 @@ export const DOWNLOADS = [
   { what: 'on first interaction: the playground', files: /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/, budget: 1_100_000 },
   {
     what: 'a minimal embed, until ready',
-    files:
-      /^(index\.html|style-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/,
+    files: /^(index\.html|style-.+\.css|(rescue|offline|embed)\.js|playground_embed(\.js|_bg\.wasm))$/,
     budget: 760_000,
   },
   {

@@ -4,7 +4,7 @@ use paxos_scenario::scenario::text::{EMPTY_NOTE, EXAMPLE};
 use paxos_sim::protocol::Mutation;
 use paxos_sim::simulation::Millis;
 use paxos_ui::state::{
-    Action, ClusterAction, DeliveryAction, NarrateAction, OpenAction, TimeAction, ViewAction,
+    Action, ClusterAction, DeliveryAction, NarrateAction, OpenAction, Tab, TimeAction, ViewAction,
 };
 
 use crate::dice::Dice;
