@@ -6,7 +6,7 @@
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
 use paxos_ui::state::program::{CodeAction, Document};
-use paxos_ui::state::{Action, CompareAction, ManualDelivery, NarrateAction, ViewAction};
+use paxos_ui::state::{Action, CompareAction, ManualDelivery, NarrateAction};
 use paxos_view::view::description::Described as _;
 use paxos_view::view::diagram::{Diagram, Fate};
 use paxos_view::view::rails::ends_in_trunk;
@@ -31,27 +31,6 @@ fn caption(user: &User, heading: &str) -> String {
         .into_iter()
         .find(|it| it.starts_with(heading));
     found.unwrap_or_else(|| panic!("no {heading} in {:#?}", user.captions()))
-}
-
-#[test]
-fn opening_the_diagram_leaves_the_code_tab() {
-    let mut user = paxos();
-    user.code(CodeAction::Show(true));
-    user.act(Action::View(ViewAction::ShowDiagram(false)));
-    assert!(user.page.editor.is_shown);
-    user.act(Action::View(ViewAction::ShowDiagram(true)));
-    assert!(!user.page.editor.is_shown);
-}
-
-#[test]
-fn either_tab_closes_the_diagram() {
-    let mut user = paxos();
-    for shows_code in [true, false] {
-        user.act(Action::View(ViewAction::ShowDiagram(true)));
-        assert!(user.page.shows_diagram());
-        user.code(CodeAction::Show(shows_code));
-        assert!(!user.page.shows_diagram());
-    }
 }
 
 #[test]

@@ -196,10 +196,9 @@ fn a_blank_canvas_leads_to_a_first_decision() {
     let mut moves = [follow_advice(&mut user), follow_advice(&mut user)];
     moves.sort();
     assert_eq!(moves, ["Add a proposer", "Add an acceptor"]);
-    assert_eq!(
-        user.page.advice().why,
-        "Select a proposer and type a value."
-    );
+    assert_eq!(user.page.advice().why, "Press Play to propose “Hello”.");
+    user.play();
+    assert_eq!(user.chosen().as_deref(), Some("Hello"));
 }
 
 #[test]
@@ -449,7 +448,10 @@ fn a_learner_that_joins_after_the_decision_is_offered_another_ballot() {
     user.act(Action::Open(OpenAction::Blank));
     user.add(Roles::ACCEPTOR);
     user.add(Roles::PROPOSER);
-    user.propose("P", "pizza");
+    user.act(Action::View(ViewAction::Draft(
+        user.id("P"),
+        "pizza".into(),
+    )));
     user.play();
     user.add(Roles::LEARNER);
     assert_eq!(follow_advice(&mut user), "Have P propose again");

@@ -28,6 +28,12 @@ fn five_acceptors() -> User {
         (present..count).for_each(|_| user.add(roles));
     }
     assert_eq!(user.processes(), ["A", "B", "C", "D", "E", "L", "P", "Q"]);
+    for name in ["P", "Q"] {
+        user.act(Action::View(ViewAction::Draft(
+            user.id(name),
+            String::new(),
+        )));
+    }
     user
 }
 
