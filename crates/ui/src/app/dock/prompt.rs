@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_stage;
+use crate::app::browser::focus::{focus_soon, focus_stage};
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Tool, ViewAction};
 use crate::app::widgets::buttons::{plain_button, press};
 use crate::base::t;
@@ -46,7 +46,14 @@ fn split_button(page: &Page, dispatch: &Dispatch) -> Html {
         (here.is_empty() || there.is_empty()).then_some(t!("pick the processes on one side first"));
     let groups = vec![here, there];
     let split = Action::Cluster(ClusterAction::Do(Command::Partition { groups }));
+    let onclick = press(dispatch, split, off).reform(|event: MouseEvent| {
+        // A click with `detail` 0 comes from a key. The status line then offers Heal.
+        if event.detail() == 0 {
+            focus_soon(".status button");
+        }
+        leaving(event)
+    });
     html! {
-        <button type="button" class="primary" aria-disabled={off.is_some().to_string()} onclick={press(dispatch, split, off).reform(leaving)}>{ t!("Split") }</button>
+        <button type="button" class="primary" aria-disabled={off.is_some().to_string()} {onclick}>{ t!("Split") }</button>
     }
 }
