@@ -78,7 +78,7 @@ fn statistics(run: &paxos_scenario::history::Run) -> Html {
     });
     html! {
         <>
-            <h3>{ t!("Statistics") }</h3>
+            <h2>{ t!("Statistics") }</h2>
             <dl class="counts">
                 { for kinds }
                 { count(t!("delivered").into(), counts.delivered.to_string()) }

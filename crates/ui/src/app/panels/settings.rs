@@ -21,6 +21,7 @@ pub fn settings(page: &Page, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     html! {
         <section class="settings" aria-label={t!("Settings")}>
+            <h2 class="unseen">{ t!("Settings") }</h2>
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
