@@ -97,7 +97,7 @@ impl Page {
     /// Returns whether the control with this name is hidden in the sandbox's closed menu.
     pub(crate) async fn is_in_menu(&self, name: &str) -> bool {
         let script = "const named = [...document.querySelectorAll('button, select')]
-                .filter(e => !e.closest('dialog') && (e.ariaLabel ?? e.textContent) === arguments[0]);
+                .filter(e => !e.closest('dialog') && (e.ariaLabel ?? e.textContent.trim()) === arguments[0]);
             return !document.querySelector('dialog:modal') && !named.some(e => e.checkVisibility({ visibilityProperty: true }))
                 && named.some(e => e.closest('.popup:not(.open) .items')) && document.querySelector('.popup').checkVisibility({ visibilityProperty: true })";
         self.eval_with(script, vec![name.into()]).await
@@ -106,7 +106,7 @@ impl Page {
     /// Opens the collapsed `<details>` group that hides the control with this name, if there is one.
     async fn unfold(&self, name: &str) {
         let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks, .rest):not([open]) :is(button, select, summary, input)'))
-                if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks, .rest):not([open])')?.setAttribute('open', '');
+                if ((control.ariaLabel ?? control.textContent.trim()) === arguments[0]) control.closest('details:is(.fold, .asks, .rest):not([open])')?.setAttribute('open', '');
             return null";
         self.eval_with::<()>(script, vec![name.into()]).await;
     }
@@ -330,10 +330,10 @@ impl Page {
                 ...[...(e.labels ?? [])].map(label => label.textContent)];
             const plain = text => String(text ?? '').replace(/\\s+/g, '');
             const modal = document.querySelector('dialog:modal') ?? document;
-            // A tool in the dock may have the name of an action in the bar of a selection. Prefer the action.
-            const actions = [...modal.querySelectorAll('.popover button')].map(action => action.textContent);
+            // A tool in the dock may have the name of an action on a selected message. Prefer the action.
+            const actions = [...modal.querySelectorAll(':is(.popover, .in-flight) button')].map(action => action.textContent.trim());
             return [...modal.querySelectorAll(arguments[0])]
-                .filter(e => !e.closest('.dock') || !actions.includes(e.textContent))
+                .filter(e => !e.closest('.dock') || !actions.includes(e.ariaLabel))
                 .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[inert]'))
                 .filter(e => sources(e).map(plain).join('').includes(plain(arguments[1])))";
         let arguments = vec![role.candidates().into(), name.into()];

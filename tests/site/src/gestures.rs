@@ -80,12 +80,12 @@ impl Page {
         .await;
     }
 
-    /// Like [`Page::tab_to`], for a button in the bar of a selection. The dock may have one with the same name.
-    pub async fn tab_to_in_bar(&self, name: &str) {
-        let in_bar = "return document.activeElement.closest('.popover') !== null";
+    /// Like [`Page::tab_to`], for an action on a selected message. The dock may have a tool with the same name.
+    pub async fn tab_to_action(&self, name: &str) {
+        let is_action = "return document.activeElement.closest('.dock') === null";
         self.tab_until(
-            &format!("{name:?} has the focus in the bar"),
-            async |page| page.eval(in_bar).await && page.focused_name().await == name,
+            &format!("the action {name:?} has the focus"),
+            async |page| page.eval(is_action).await && page.focused_name().await == name,
         )
         .await;
     }

@@ -190,7 +190,7 @@ impl Page {
         let script = "if (document.querySelector('main.middle')?.dataset.tab === arguments[0]) return true;
             if (document.querySelector('section.details[hidden]')) {
                 const items = [...document.querySelectorAll('.top.lesson .items button')];
-                items.find(item => item.textContent.replaceAll('ŧ', '') === 'Events and rules')?.click();
+                items.find(item => item.textContent.replaceAll('ŧ', '').trim() === 'Events and rules')?.click();
                 return false;
             }
             const views = [...document.querySelectorAll('.panel > .segments button')];

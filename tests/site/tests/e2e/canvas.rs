@@ -257,7 +257,7 @@ fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
         page.press_key(key::ENTER).await;
         page.tab_to("Prepare 1.P from P to B").await;
         page.press_key(key::ENTER).await;
-        page.tab_to_in_bar("Drop").await;
+        page.tab_to_action("Drop").await;
         page.press_key(key::ENTER).await;
         wait_for_js(
             &page,

@@ -279,6 +279,7 @@ fn a_link_may_be_based_on_a_built_in_scenario() {
         let page = open(page, "paxos&scenario=duel").await;
         assert!(!text(&page, "body").await.contains("Unknown scenario"));
         page.open(&format!("?code=paxos&speed=1#{DUEL}")).await;
+        page.show_tab("Messages").await;
         wait_for_text(&page, "#playground", "“World” at 80 ms").await;
     });
 }
@@ -417,8 +418,8 @@ fn phone_links_to_the_editor_and_shows_code_and_run_separately() {
             page.eval(is_roomy).await
         })
         .await;
-        page.click_button("Stage").await;
-        page.button("Partition").await;
+        page.click_button("Close the panel").await;
+        page.click_button("Partition").await;
     });
 }
 
@@ -429,6 +430,7 @@ fn your_code_link_opens_the_last_program() {
         edit(&page, Some(""), "/* mine */ ").await;
         wait_for_text(&page, ".opens-scenarios", "edited").await;
         page.open("?sandbox").await;
+        page.show_tab("Settings").await;
         click(&page, ".protocols a").await;
         wait_for_text(&page, ".cm-content", "/* mine */").await;
     });
@@ -461,7 +463,7 @@ fn the_slider_keeps_the_focus_when_it_opens_a_branch() {
         page.click_button("Undo").await;
         page.tab_to("Position").await;
         seek(&page, 1.0).await;
-        wait_for_text(&page, ".way-back", "Back to").await;
+        wait_for_text(&page, ".branch-switch select", "Branch 1").await;
         assert_eq!(page.focused_name().await, "Position");
     });
 }
@@ -510,11 +512,15 @@ fn share_offers_the_counterexample_and_escape_closes_the_settings() {
         page.button("Play it").await;
         page.click_button("Share").await;
         page.click_button("Share the counterexample").await;
+        page.wait_until("the focus stays in the dialog", async |page| {
+            page.focused_name().await == "Close share"
+        })
+        .await;
+        page.click_button("Put it in a post").await;
         wait_for_violation_in_figure(&page).await;
-        assert_eq!(page.focused_name().await, "Close share");
         page.click_button("Close share").await;
 
-        page.show_tab("Settings").await;
+        page.click_button("Settings").await;
         page.button("Turn off manual delivery").await;
         page.press_key(key::ESCAPE).await;
         page.wait_until("the settings are closed", async |page| {

@@ -187,6 +187,7 @@ fn two_branches_are_compared_swapped_and_shared() {
             page.branches().await.len() == 2
         })
         .await;
+        page.show_tab("Diagram").await;
         page.click_button("Compare with another branch or run")
             .await;
         wait_for_comparison(&page).await;
@@ -223,6 +224,7 @@ fn processes_of_different_runs_are_matched_by_name() {
             page.run_count().await == 2
         })
         .await;
+        page.show_tab("Diagram").await;
         page.click_button("Compare with another branch or run")
             .await;
         wait_for_comparison(&page).await;

@@ -383,7 +383,7 @@ fn focus_stays_nearby_after_holding_or_dropping_a_message() {
             page.focused_name().await == "Release"
         })
         .await;
-        page.tab_to_in_bar("Drop").await;
+        page.tab_to_action("Drop").await;
         page.press_key(key::ENTER).await;
         page.wait_until("the focus is still in the list", async |page| {
             page.eval("return document.activeElement.closest('.in-flight') !== null")
