@@ -430,8 +430,8 @@ fn your_code_link_opens_the_last_program() {
         edit(&page, Some(""), "/* mine */ ").await;
         wait_for_text(&page, ".opens-scenarios", "edited").await;
         page.open("?sandbox").await;
-        page.show_tab("Settings").await;
-        click(&page, ".protocols a").await;
+        click(&page, ".opens-scenarios").await;
+        click(&page, ".starts a").await;
         wait_for_text(&page, ".cm-content", "/* mine */").await;
     });
 }

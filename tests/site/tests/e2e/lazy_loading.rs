@@ -69,6 +69,8 @@ fn a_first_visit_is_within_its_budget() {
         .await;
         let mut files = fetched(&page).await;
         assert!(!files.contains(&wasm_file()), "{files:?}");
+        // Nothing waits for the font, which has a budget of its own.
+        files.retain(|name| name != "inter.woff2");
         files.extend(["index.html", "icon.svg", "sw.js"].map(Into::into));
         files.sort();
         files.dedup();
