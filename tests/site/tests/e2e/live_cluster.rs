@@ -80,7 +80,7 @@ fn a_leader_in_a_minority_is_shown_to_lack_votes() {
 fn chaos_injects_faults_after_a_switch_of_protocol() {
     browser_test(async |page| {
         page.open("?speed=16").await;
-        page.click_in_menu("More", "Multi-Paxos").await;
+        page.click_in_scenarios("Multi-Paxos").await;
         wait_for_first_reply(&page).await;
         page.click_button("Chaos").await;
         wait_for_js(
@@ -89,7 +89,7 @@ fn chaos_injects_faults_after_a_switch_of_protocol() {
             "document.querySelector('[data-role=down]')",
         )
         .await;
-        page.click_in_menu("More", "Single-decree").await;
+        page.click_in_scenarios("Paxos").await;
         wait_for_js(
             &page,
             "the log is gone",

@@ -91,9 +91,11 @@ fn sides_that_no_line_separates_are_numbered() {
     browser_test(async |page| {
         page.open("?scenario=live-cluster&speed=8").await;
         page.click_button("Partition").await;
-        for name in ["A", "Ann", "Split"] {
-            page.click_button(name).await;
+        for name in ["A", "Ann"] {
+            page.tap(site_tests::Pointer::Mouse, page.position_of(name).await)
+                .await;
         }
+        page.click_button("Split").await;
         let is_numbered = "[...document.querySelectorAll('.parted text')].map(it => it.textContent).join('') === '112222'";
         wait_for_js(&page, "each process shows its side", is_numbered).await;
     });

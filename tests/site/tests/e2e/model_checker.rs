@@ -28,7 +28,8 @@ pub async fn wait_for_check(page: &Page, status: &str) -> String {
 #[test]
 fn a_safe_cluster_is_found_safe_with_every_state_counted() {
     browser_test(async |page| {
-        open_check(&page, "?scenario=duel").await;
+        page.open("?scenario=duel").await;
+        page.click_button("Check every schedule").await;
         assert_eq!(page.focused_name().await, "Check every schedule");
         page.click_button("Check").await;
         let panel_text = wait_for_check(&page, "holds").await;
@@ -375,8 +376,11 @@ fn panel_checks_an_edited_cluster_and_returns_the_focus() {
         page.click_button("Check").await;
         let panel_text = wait_for_check(&page, "holds").await;
         assert!(panel_text.contains("up to 2 ballots"), "{panel_text}");
-        page.click_button("Close the model checker").await;
-        assert_eq!(check_status(&page).await.0, "closed");
+        page.click_button("Close the panel").await;
+        page.wait_until("the panel is closed", async |page| {
+            !page.has_button("Check").await
+        })
+        .await;
         assert_eq!(page.focused_name().await, "Check every schedule");
     });
 }

@@ -114,6 +114,7 @@ fn client_replies_are_linearizable() {
             .await;
         let sound = "return document.querySelector('[data-linearizable]').dataset.linearizable";
         assert_eq!(page.eval::<String>(sound).await, "true");
+        page.show_tab("Diagram").await;
         let lines = "return [...document.querySelectorAll('.diagram .strokes .beside')]
             .every(line => getComputedStyle(line).visibility === 'visible')";
         assert!(page.eval::<bool>(lines).await, "client messages are drawn");
@@ -146,7 +147,7 @@ fn keyboard_opens_the_cards_of_a_server_and_a_message() {
         .await;
         page.press_key(key::ENTER).await;
         page.wait_until("the message can be dropped", async |page| {
-            page.has_button("Drop").await
+            page.eval("return [...document.querySelectorAll('.popover button')].some(button => button.textContent.startsWith('Drop'))").await
         })
         .await;
     });

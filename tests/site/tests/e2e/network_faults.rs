@@ -20,7 +20,7 @@ async fn open_message_card(page: &Page, pointer: Pointer) {
     let at = page.center_of("[data-flight] .touch").await;
     page.tap(pointer, at).await;
     page.wait_until("the card is open", async |page| {
-        page.has_button("Drop").await
+        page.has_button("Duplicate").await
     })
     .await;
 }
@@ -69,7 +69,7 @@ fn message_is_delivered_by_keyboard_alone() {
         page.tab_to("Deliver now").await;
         page.press_key(key::ENTER).await;
         page.wait_until("an acceptor has promised", async |page| {
-            page.events_tab_has("promises").await
+            page.has_event("promises").await
         })
         .await;
         let messages = page.messages().await;
@@ -166,7 +166,7 @@ fn full_message_loss_prevents_a_choice() {
             s.dispatchEvent(new Event('input', { bubbles: true }));
             s.dispatchEvent(new Event('change', { bubbles: true })); return null";
         page.eval::<()>(script).await;
-        page.click_button("Close the settings").await;
+        page.click_button("Close the panel").await;
         page.click_button("Play").await;
         page.wait_until("messages are lost", async |page| {
             page.has_event("lost").await
@@ -199,6 +199,7 @@ fn process_can_be_renamed() {
 fn stage_zooms_in_and_fits_again() {
     browser_test(async |page| {
         page.open("").await;
+        page.show_tab("Settings").await;
         let far = page
             .position_of("P")
             .await
@@ -229,6 +230,7 @@ fn stage_zooms_in_and_fits_again() {
 fn tapping_a_disabled_button_shows_the_reason() {
     browser_test(async |page| {
         page.open("").await;
+        page.show_tab("Settings").await;
         let button = page.position_of_button("Fit: show everything").await;
         page.tap(Pointer::Touch, button).await;
         page.wait_until("the reason is shown", async |page| {
@@ -238,21 +240,6 @@ fn tapping_a_disabled_button_shows_the_reason() {
         .await;
         assert!(page.alerts().await.is_empty(), "the reason is not an alert");
     });
-}
-
-trait EventsTab {
-    async fn events_tab_has(&self, text: &str) -> bool;
-}
-
-impl EventsTab for Page {
-    /// Switches from the Messages tab to the event list and back, and returns whether a row of the event list contains
-    /// `text`.
-    async fn events_tab_has(&self, text: &str) -> bool {
-        self.show_tab("Events").await;
-        let is_listed = self.has_event(text).await;
-        self.show_tab("Messages").await;
-        is_listed
-    }
 }
 
 /// Swipes a finger across the space-time diagram by `across` and `down` pixels. The events are synthetic, because not
@@ -279,6 +266,7 @@ fn only_a_horizontal_swipe_on_the_diagram_changes_the_time() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         let time = page.time().await;
+        page.show_tab("Diagram").await;
         swipe(&page, 5, -120).await;
         page.assert_stable("the time", Duration::from_millis(300), async |page| {
             page.time().await

@@ -174,7 +174,7 @@ fn playback_stops_at_the_scenarios_end_and_can_continue() {
 }
 
 async fn start_challenge(page: &Page, challenge: &str) {
-    page.click_button("Challenges").await;
+    page.click_in_scenarios("Challenges").await;
     let script = "for (const b of document.querySelectorAll('.goals li button'))
         if (b.textContent.includes(arguments[0])) { b.click(); return true } return false";
     page.wait_until(&format!("{challenge:?} is offered"), async |page| {
@@ -206,7 +206,7 @@ fn solved_challenge_is_recorded_in_the_list() {
             challenge_status(page).await == "fine"
         })
         .await;
-        page.click_button("Challenges").await;
+        page.click_in_scenarios("Challenges").await;
         let list: String = page
             .eval("return document.querySelector('.goals').innerText")
             .await;

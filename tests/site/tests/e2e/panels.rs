@@ -62,18 +62,6 @@ fn event_list_is_filtered_by_a_word() {
     });
 }
 
-/// Takes a step and waits until the space-time diagram's cursor has moved. Unlike `Page::step`, this works while the
-/// event list is hidden.
-async fn step(page: &Page) {
-    let cursor = "return document.querySelector('svg.diagram').getAttribute('aria-valuetext')";
-    let before: String = page.eval(cursor).await;
-    page.click_button("Step").await;
-    page.wait_until("the step is done", async |page| {
-        page.eval::<String>(cursor).await != before && !page.state().await.playing
-    })
-    .await;
-}
-
 /// Returns the pseudocode lines that ran in the last step, each with its process.
 async fn executed_lines(page: &Page) -> Vec<String> {
     page.eval("return [...document.querySelectorAll('[data-ran]')].map(e => e.dataset.line + ' ' + e.dataset.ran)")
@@ -86,9 +74,9 @@ fn the_lines_that_ran_are_marked_step_by_step() {
         page.open("?speed=50").await;
         page.show_tab("Rules").await;
         assert!(executed_lines(&page).await.is_empty());
-        step(&page).await;
+        page.step().await;
         assert_eq!(executed_lines(&page).await, ["P1 P", "P2 P", "P3 P"]);
-        step(&page).await;
+        page.step().await;
         let lines = executed_lines(&page).await;
         assert!(
             lines[0].starts_with("A2 ") && lines[1].starts_with("A3 "),
@@ -135,8 +123,8 @@ fn state_panel_marks_changes_and_counts_message_delays() {
         page.open("?speed=50").await;
         // The key "4" opens the State tab.
         page.press_key("4").await;
-        step(&page).await;
-        step(&page).await;
+        page.step().await;
+        page.step().await;
         let new = "return document.querySelector('.holdings .new')?.innerText ?? ''";
         assert!(page.eval::<String>(new).await.contains("promised 1.P"));
         page.play_until_learned("Hello").await;
@@ -154,6 +142,7 @@ fn state_panel_marks_changes_and_counts_message_delays() {
 fn time_is_scrubbed_by_pointer_and_by_keys() {
     browser_test(async |page| {
         let end = play_to_end(&page).await;
+        page.show_tab("Diagram").await;
         let script = "document.querySelector('svg.diagram').focus(); return null";
         page.eval::<()>(script).await;
         page.press_key(key::LEFT).await;
@@ -230,37 +219,38 @@ fn first_vote_protocol_shows_only_its_own_rules() {
     });
 }
 
-/// Waits until `panel` is the only one that is shown, and has at least 100 px between the stage and the playback bar.
+/// Waits until `panel` is the only one that is shown, and at least 100 px of it are uncovered and above the playback
+/// bar.
 async fn wait_for_only(page: &Page, panel: &str) {
     let script = format!(
         "const box = it => document.querySelector(it)?.getBoundingClientRect();
-        const shown = ['.acts', '.timeline', '.details', '.settings'].filter(it => box(it)?.height);
-        const {{ top, bottom }} = box('{panel}') ?? {{}}, end = box('.controls')?.top ?? innerHeight;
-        return shown.join() == '{panel}' && box('svg.stage').top >= 0 && Math.min(bottom, end) - top >= 100"
+        const shown = ['.acts', '.timeline', '.rules', '.settings'].filter(it => box(it)?.height);
+        if (shown.join() != '{panel}') return false;
+        const {{ top, bottom }} = box('{panel}');
+        const isOnTop = y => document.elementFromPoint(innerWidth / 2, y)?.closest('{panel}') != null;
+        return bottom - top >= 100 && isOnTop(top + 1) && isOnTop(top + 99)"
     );
     page.wait_until(panel, async |page| page.eval(&script).await)
         .await;
 }
 
 #[test]
-fn a_phone_shows_one_panel_at_a_time_below_the_stage() {
+fn a_phone_shows_one_panel_at_a_time() {
     browser_test(async |page| {
         for (width, height) in [(390, 844), (360, 740)] {
-            // A low phone has no room for Manual beside the panels that a test begins with.
-            page.set_viewport(390, 844).await;
+            page.set_viewport(width, height).await;
             page.open("?speed=5").await;
             page.click_button("Manual delivery").await;
             wait_for_only(&page, ".acts").await;
-            page.set_viewport(width, height).await;
-            for (button, panel) in [
+            for (tab, panel) in [
                 ("Diagram", ".timeline"),
-                ("Rules", ".details"),
+                ("Rules", ".rules"),
                 ("Diagram", ".timeline"),
                 ("Settings", ".settings"),
                 ("Diagram", ".timeline"),
                 ("Diagram", ".acts"),
             ] {
-                page.click_in_menu("More", button).await;
+                page.click_button(tab).await;
                 wait_for_only(&page, panel).await;
             }
             page.clear_storage().await;
@@ -278,7 +268,7 @@ fn publish_is_in_view_below_the_text() {
     browser_test(async |page| {
         const IS_IN_VIEW: &str =
             "const box = it => document.querySelector(it)?.getBoundingClientRect();
-            return box('.script .primary')?.bottom <= box('.side')?.bottom";
+            return box('.script .primary')?.bottom <= box('.sheet')?.bottom";
         for (width, height) in [(680, 800), (360, 740)] {
             page.set_viewport(width, height).await;
             page.open_front_page().await;

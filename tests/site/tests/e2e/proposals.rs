@@ -69,16 +69,17 @@ fn enter_in_the_field_proposes() {
 }
 
 #[test]
-fn each_proposer_has_its_own_field_and_its_card_has_another() {
+fn each_proposer_has_its_own_field_and_button() {
     browser_test(async |page| {
         page.open("?speed=50").await;
         page.click_button("Add proposer").await;
+        // Enter would propose the value that is suggested for Q too.
+        page.clear_field("Value for Q").await;
         page.propose("P", "Hello").await;
         page.play_until_learned("Hello").await;
 
-        page.select_process("Q").await;
-        page.type_into("Value", "World").await;
-        page.click_button("Propose").await;
+        page.type_into("Value for Q", "World").await;
+        page.click_button("Propose for Q").await;
         page.wait_until("Q has begun", async |page| {
             page.has_event("Q starts ballot").await
         })
@@ -87,51 +88,49 @@ fn each_proposer_has_its_own_field_and_its_card_has_another() {
 }
 
 #[test]
-fn an_empty_value_cannot_be_proposed_and_the_button_says_why() {
+fn an_empty_value_cannot_be_proposed_and_the_page_says_why() {
     browser_test(async |page| {
         page.open("").await;
-        page.select_process("P").await;
+        page.type_into("Value for P", "").await;
+        page.click_button("Propose for P").await;
+        assert_eq!(
+            page.focused_name().await,
+            "Value for P",
+            "the button leads to the empty field"
+        );
         for nothing in ["", "   "] {
-            page.type_into("Value", nothing).await;
-            let what = format!("the button is off for {nothing:?}");
-            page.wait_until(&what, async |page| {
-                let propose = page.button("Propose").await;
-                propose.attr("aria-disabled").await.unwrap().as_deref() == Some("true")
+            page.type_into("Value for P", nothing).await;
+            page.press_key(site_tests::key::ENTER).await;
+            page.wait_until("the reason is shown", async |page| {
+                page.notices().await.join(" ").contains("Type a value")
             })
             .await;
-            let propose = page.button("Propose").await;
-            let why = page.accessible_description(&propose).await;
-            assert!(!why.is_empty(), "the reason is visible");
-            page.click_button("Propose").await;
-            page.press_key(site_tests::key::ENTER).await;
             assert_eq!(page.events().await, [], "nothing was proposed");
         }
 
-        page.type_into("Value", "x").await;
-        page.wait_until("the button is on", async |page| {
-            let propose = page.button("Propose").await;
-            propose.attr("aria-disabled").await.unwrap().as_deref() != Some("true")
+        page.type_into("Value for P", "x").await;
+        page.click_button("Propose for P").await;
+        page.wait_until("P has begun", async |page| {
+            page.has_event("to propose “x”").await
         })
         .await;
     });
 }
 
 #[test]
-fn a_proposer_that_is_down_cannot_propose_and_the_button_says_why() {
+fn a_proposer_that_is_down_cannot_propose_and_the_page_says_why() {
     browser_test(async |page| {
         page.open("").await;
         page.select_process("P").await;
         page.click_button("Crash P").await;
-        page.select_process("P").await;
-        page.type_into("Value", "World").await;
-        page.wait_until("the button is off", async |page| {
-            let propose = page.button("Propose").await;
-            propose.attr("aria-disabled").await.unwrap().as_deref() == Some("true")
+        page.wait_until("P has no button to propose", async |page| {
+            !page.has_button("Propose for P").await
         })
         .await;
-        let propose = page.button("Propose").await;
-        let why = page.accessible_description(&propose).await;
-        assert!(why.contains("down"), "the reason is visible: {why:?}");
+        let card: String = page
+            .eval("return document.querySelector('[data-process=P]').textContent")
+            .await;
+        assert!(card.contains("down"), "the reason is visible: {card:?}");
     });
 }
 

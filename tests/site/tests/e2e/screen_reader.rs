@@ -92,8 +92,8 @@ fn session_can_be_operated_by_roles_and_names_alone() {
             ("main", ""),
             ("group", "Cluster"),
             ("group", "Time"),
-            ("region", "Diagram"),
-            ("complementary", "Details"),
+            ("tab", "Diagram"),
+            ("region", "Details"),
             ("region", "Lesson"),
             ("heading", "A late proposer"),
             ("textbox", "Value for P"),
@@ -113,7 +113,7 @@ fn session_can_be_operated_by_roles_and_names_alone() {
         let voted = "A, acceptor, promised 1.P, voted “Hello” in 1.P";
         wait_for_role(&page, "button", voted).await;
         page.click_button(voted).await;
-        wait_for_role(&page, "heading", "A").await;
+        wait_for_role(&page, "region", "A").await;
         page.click_button("Crash A").await;
         page.wait_until("A's name says that it is down", async |page| {
             let elements = page.roles_and_names().await;
@@ -127,7 +127,8 @@ fn session_can_be_operated_by_roles_and_names_alone() {
         })
         .await;
         page.show_tab("State").await;
-        wait_for_role(&page, "tab", "State").await;
+        wait_for_role(&page, "tabpanel", "Events").await;
+        wait_for_role(&page, "button", "State").await;
         page.show_tab("Check").await;
         page.click_button("Check").await;
         wait_for_check(&page, "holds").await;

@@ -307,6 +307,7 @@ fn opening_a_link_keeps_the_saved_session() {
         page.open("?scenario=duel").await;
         page.open(fragment(&url)).await;
         assert_eq!(page.run_count().await, 2, "reopening the link adds no run");
+        page.show_tab("Diagram").await;
         page.select_option("Run", 0).await;
         page.wait_until("the old run is shown", async |page| !page.is_up("A").await)
             .await;

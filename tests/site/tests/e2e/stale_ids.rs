@@ -25,7 +25,7 @@ async fn rename(page: &Page, old: &str, new: &str) {
         page.processes().await.contains(&new.to_owned())
     })
     .await;
-    page.click_button(&format!("Close the card of {new}")).await;
+    page.press_key(key::ESCAPE).await;
 }
 
 #[test]
@@ -66,6 +66,7 @@ fn message_list_belongs_to_the_current_run() {
         page.step().await;
         rename(&page, "Paula", "Pia").await;
         assert_eq!(endpoints(&page).await, ["A", "B", "C", "Pia"]);
+        page.show_tab("Diagram").await;
         for (run, name) in [(0, "Paula"), (1, "Pia"), (0, "Paula")] {
             page.select_option("Run", run).await;
             page.wait_until("the messages have this run's names", async |page| {
@@ -83,7 +84,7 @@ fn message_card_closes_when_another_branch_reuses_its_id() {
         page.step().await;
         page.show_tab("Messages").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
-        page.button("Drop").await;
+        page.button("Duplicate").await;
         page.click_button("Step back").await;
         page.wait_until("the run is back at its start", async |page| {
             page.messages().await.is_empty()
@@ -95,7 +96,7 @@ fn message_card_closes_when_another_branch_reuses_its_id() {
             page.has_button("Actions for Prepare(1.Q), Q → A").await
         })
         .await;
-        assert!(!page.has_button("Drop").await, "no card is open");
+        assert!(!page.has_button("Duplicate").await, "no card is open");
     });
 }
 
@@ -106,11 +107,11 @@ fn message_card_says_not_sent_yet_after_stepping_back() {
         page.step().await;
         page.show_tab("Messages").await;
         page.click_button("Actions for Prepare(1.P), P → A").await;
-        page.button("Drop").await;
+        page.button("Duplicate").await;
         page.show_tab("Events").await;
         page.click_button("Step back").await;
         page.wait_until("the card says that the message is unsent", async |page| {
-            let card = "return document.querySelector('.card')?.textContent ?? ''";
+            let card = "return document.querySelector('.popover')?.textContent ?? ''";
             let text: String = page.eval(card).await;
             text.contains("This message has not been sent yet.")
         })
@@ -128,6 +129,7 @@ fn undo_does_not_confuse_a_replaced_run_with_another() {
             page.run_count().await == 2
         })
         .await;
+        page.show_tab("Diagram").await;
         page.select_option("Run", 0).await;
         page.wait_until("the first run is shown", async |page| {
             page.processes().await.len() == 5

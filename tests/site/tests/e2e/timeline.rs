@@ -16,6 +16,7 @@ fn diagram_filter_follows_a_process_until_it_is_removed() {
     browser_test(async |page| {
         page.open("").await;
         page.step().await;
+        page.show_tab("Diagram").await;
         let shown = async |page: &Page| -> String {
             page.eval("const list = document.querySelector('select[aria-label=Show]'); return list.selectedOptions[0]?.textContent ?? 'nothing'").await
         };
@@ -39,24 +40,6 @@ fn diagram_filter_follows_a_process_until_it_is_removed() {
 }
 
 #[test]
-fn diagram_is_resized_with_the_keyboard() {
-    browser_test(async |page| {
-        page.open("").await;
-        let height = async |page: &Page| -> f64 {
-            page.eval("return document.querySelector('.timeline').getBoundingClientRect().height")
-                .await
-        };
-        let before = height(&page).await;
-        page.tab_to("Height of the diagram").await;
-        page.press_key(key::UP).await;
-        page.wait_until("the diagram is taller", async |page| {
-            (height(page).await - before - 24.0).abs() < 1.0
-        })
-        .await;
-    });
-}
-
-#[test]
 fn acting_in_the_past_opens_a_branch_and_the_old_future_stays() {
     browser_test(async |page| {
         page.open("?speed=50").await;
@@ -73,8 +56,7 @@ fn acting_in_the_past_opens_a_branch_and_the_old_future_stays() {
         })
         .await;
         assert!(page.has_event("A crashes").await);
-        let first = page.branches().await.swap_remove(0);
-        page.click_button(&first).await;
+        page.select_option("Branch", 0).await;
         page.wait_until("A never crashed", async |page| {
             !page.has_event("A crashes").await
         })

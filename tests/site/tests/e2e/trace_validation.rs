@@ -42,10 +42,22 @@ fn dropped_trace_shows_and_plays_its_violating_line() {
             assert!(says.contains(words), "{words}: {says}");
         }
         assert_eq!(page.run_count().await, 2, "the previous run is retained");
-        let marked = "return [
-            document.querySelector('.diagram .mark.violated') !== null,
-            document.querySelector('.log li.violated')?.innerText.includes('Violation at line 6') ?? false]";
-        assert_eq!(page.eval::<[bool; 2]>(marked).await, [true, true]);
+        for (tab, is_marked) in [
+            (
+                "Diagram",
+                "return document.querySelector('.diagram .mark.violated') !== null",
+            ),
+            (
+                "Events",
+                "return document.querySelector('.log li.violated')?.innerText.includes('Violation at line 6') ?? false",
+            ),
+        ] {
+            page.show_tab(tab).await;
+            page.wait_until(&format!("{tab} marks the violation"), async |page| {
+                page.eval(is_marked).await
+            })
+            .await;
+        }
         // A3 is the line of the pseudocode that the trace violates.
         page.click_button("Show A3 in the pseudocode").await;
         page.wait_until("the rule names the trace's line", async |page| {
@@ -241,8 +253,7 @@ fn trace_pasted_on_the_front_page_is_validated() {
 fn invalid_trace_stays_in_the_field() {
     browser_test(async |page| {
         page.open("").await;
-        page.click_in_menu("More", "Check your implementation")
-            .await;
+        page.click_in_scenarios("Check your implementation").await;
         let typed = "{\"paxos\":1,\"acceptors\":[\"A\"]}\n{\"node\":\"A\",\"step\":\"vote\"}";
         let types = "const field = document.querySelector('.your-trace textarea');
             field.value = arguments[0];

@@ -4,13 +4,14 @@ use site_tests::{Page, browser_test};
 
 use crate::live_cluster::wait_for_js;
 
-/// A script that returns layout problems: horizontal overflow, and header controls that are cut off or covered. It
-/// scrolls the header if that is a scrollable row.
+/// A script that returns layout problems: horizontal overflow, and controls in the header, the dock or the row of tabs
+/// that are cut off or covered. It scrolls a row that is scrollable.
 const LAYOUT_PROBLEMS: &str = r"
     const wrong = [], root = document.documentElement;
     if (root.scrollWidth > innerWidth) wrong.push(`scrolls sideways to ${root.scrollWidth}`);
     const header = document.querySelector('header.top');
-    const controls = [...header.querySelectorAll('h1 button, :scope > button:not(.skip), .build button, .panels button, .menu .opener, .menu .items > button')];
+    const controls = [...header.querySelectorAll('h1 button, :scope > button:not(.skip), .history button, .menu .opener, .menu .items > button'),
+        ...document.querySelectorAll('.dock button, .tabs button')];
     if (controls.length < 6) wrong.push(`only ${controls.length} controls`);
     for (const control of controls) {
         if (!control.checkVisibility({ visibilityProperty: true })) continue;
@@ -76,7 +77,7 @@ fn header_fits_with_a_long_title_or_a_violation() {
         page.open("?scenario=accept-keeps-promise&speed=100&autoplay")
             .await;
         page.wait_until("an invariant is broken", async |page| {
-            page.eval::<bool>("return !!document.querySelector('.badge.wrong')")
+            page.eval::<bool>("return 'violation' in document.documentElement.dataset")
                 .await
         })
         .await;
@@ -124,7 +125,13 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
         page.eval::<()>("document.documentElement.dataset.theme = 'dark'; return null")
             .await;
         // The size of A4 paper in CSS pixels, with margins of 12 mm, in portrait and landscape.
-        for (width, height) in [(703, 1032), (1032, 703)] {
+        let papers = [(703, 1032), (1032, 703)];
+        let panels = [("Diagram", ".diagram"), ("Events", ".log li")];
+        for ((width, height), (tab, content)) in papers
+            .into_iter()
+            .flat_map(|paper| panels.map(|panel| (paper, panel)))
+        {
+            page.show_tab(tab).await;
             page.set_viewport(width, height).await;
             page.wait_until("the page has this size", async |page| {
                 page.eval::<u32>("return innerWidth").await == width
@@ -138,7 +145,7 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
                 rules.media = 'all';
                 const wrong = [], root = document.documentElement;
                 if (root.scrollWidth > innerWidth) wrong.push(`wide: ${root.scrollWidth}`);
-                for (const seen of ['svg.stage', '.diagram', '.status', '.story .now', '.log li', '.top h1', '.opens-scenarios span', '.summary span'])
+                for (const seen of ['svg.stage', arguments[0], '.status', '.story .now', '.top h1', '.opens-scenarios span', '.summary span'])
                     for (const one of [...document.querySelectorAll(seen)].slice(0, 3)) {
                         const box = one.getBoundingClientRect();
                         if (!one.checkVisibility() || box.width < 20 || box.height < 5) wrong.push(`${seen} is not seen`);
@@ -150,7 +157,7 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
                     if (box.left < stage.left || box.right > stage.right || box.top < stage.top || box.bottom > stage.bottom)
                         wrong.push(`${process.dataset.process} is cut`);
                 }
-                for (const hidden of ['.build', '.value-fields input', '.controls button', '.tabs', '.walk', 'select'])
+                for (const hidden of ['.dock', '.value-fields input', '.controls button', '.tabs', '.walk', 'select'])
                     for (const one of document.querySelectorAll(hidden)) if (one.checkVisibility()) wrong.push(`${hidden} is there`);
                 const light = getComputedStyle(document.querySelector('.stage .who')).fill.match(/[0-9]+/g);
                 if (light[0] > 100) wrong.push('the ink is light');
@@ -158,8 +165,8 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
                 dispatchEvent(new Event('afterprint'));
                 if (document.querySelector('[viewBox].stage, [viewBox].diagram')) wrong.push('it stays as on paper');
                 return wrong";
-            let wrong: Vec<String> = page.eval(script).await;
-            assert_eq!(wrong, [""; 0], "{width} by {height}");
+            let wrong: Vec<String> = page.eval_with(script, vec![content.into()]).await;
+            assert_eq!(wrong, [""; 0], "{tab}, {width} by {height}");
         }
     });
 }
@@ -181,11 +188,8 @@ fn panels_open_in_view_on_a_phone() {
         page.show_tab("Settings").await;
         wait_until_in_view(&page, ".settings h3").await;
         page.show_tab("Rules").await;
-        // After a reload, the restored panel starts below the lesson's caption. Selecting one of its tabs must bring it
-        // into view.
         page.reload().await;
-        page.eval::<()>("document.querySelector('#tab-Messages').click(); return null")
-            .await;
+        page.show_tab("Messages").await;
         wait_until_in_view(&page, "#planned-title").await;
     });
 }
