@@ -96,9 +96,13 @@ fn chaos_injects_faults_after_a_switch_of_protocol() {
             "!document.querySelector('.log-stage')",
         )
         .await;
-        assert!(!page.has_button("Stop chaos").await);
+        let is_on = async |page: &Page| {
+            let pressed = page.button("Chaos").await.attr("aria-pressed").await;
+            pressed.unwrap().as_deref() == Some("true")
+        };
+        assert!(!is_on(&page).await);
         page.click_button("Chaos").await;
-        page.button("Stop chaos").await;
+        page.wait_until("chaos is on", is_on).await;
     });
 }
 
@@ -141,6 +145,9 @@ fn sixteen_clients_hide_neither_the_servers_nor_the_verdict() {
         }
         assert_eq!(page.with_role("client").await.len(), 16);
         for (width, height) in [(1280, 800), (1366, 650), (390, 844)] {
+            if width < 860 {
+                page.close_panel().await;
+            }
             page.set_viewport(width, height).await;
             page.wait_until(&format!("everything is in view at {width}"), async |page| {
                 page.eval(ALL_IN_VIEW).await
