@@ -8,6 +8,7 @@ fn a_lecture_is_reproduced_by_hand_on_a_phone() {
         page.set_viewport(390, 844).await;
         page.open_front_page().await;
         page.click_button("five servers").await;
+        page.click_button("Manual delivery").await;
         page.type_into("Round of the next ballot", "3").await;
         for (proposer, value, prepared, accepted) in
             [(1, "X", 1..=3, 3..=3), (5, "Y", 3..=5, 3..=4)]

@@ -28,6 +28,8 @@ const LAYOUT_PROBLEMS: &str = r"
 
 /// Asserts that the layout has no problems at any of these window sizes.
 async fn assert_fits_sizes(page: &Page, sizes: impl Iterator<Item = (u32, u32)>) {
+    // On a phone, the open panel covers the dock.
+    page.close_panel().await;
     for (width, height) in sizes {
         page.set_viewport(width, height).await;
         page.wait_until("the page has this size", async |page| {
@@ -159,7 +161,7 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
                 }
                 for (const hidden of ['.dock', '.value-fields input', '.controls button', '.tabs', '.walk', 'select'])
                     for (const one of document.querySelectorAll(hidden)) if (one.checkVisibility()) wrong.push(`${hidden} is there`);
-                const light = getComputedStyle(document.querySelector('.stage .who')).fill.match(/[0-9]+/g);
+                const light = getComputedStyle(document.querySelector('[data-process=A] .who')).fill.match(/[0-9]+/g);
                 if (light[0] > 100) wrong.push('the ink is light');
                 rules.media = 'print';
                 dispatchEvent(new Event('afterprint'));
