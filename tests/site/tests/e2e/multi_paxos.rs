@@ -147,7 +147,8 @@ fn keyboard_opens_the_cards_of_a_server_and_a_message() {
         .await;
         page.press_key(key::ENTER).await;
         page.wait_until("the message can be dropped", async |page| {
-            page.eval("return [...document.querySelectorAll('.popover button')].some(button => button.textContent.startsWith('Drop'))").await
+            page.eval("return document.querySelector('.popover [aria-label=Drop]') !== null")
+                .await
         })
         .await;
     });

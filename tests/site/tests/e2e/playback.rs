@@ -68,8 +68,10 @@ fn the_speed_can_be_chosen() {
             .iter()
             .map(|text| speed(text))
             .collect();
-        let usual = speeds.iter().position(|&speed| speed == 1.0);
-        for position in [usual.expect("the usual speed is 1"), speeds.len() - 1] {
+        assert!(speeds.contains(&1.0), "the usual speed is 1");
+        // At speeds up to 2, playback slows down for captions to be read.
+        let steady = speeds.iter().position(|&speed| speed > 2.0);
+        for position in [steady.expect("a speed is above 2"), speeds.len() - 1] {
             page.open("").await;
             page.select_option("Speed", position).await;
             assert_speed(&page, speeds[position]).await;
