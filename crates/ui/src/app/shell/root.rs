@@ -24,6 +24,7 @@ use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::Panel;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
+use crate::app::playback::painter::Painter;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::state::{
@@ -32,6 +33,7 @@ use crate::app::state::{
 use crate::app::timeline::{Timeline, chart};
 use crate::app::use_session;
 use crate::base::t;
+use crate::scenario::View;
 
 /// Starts the page in the element `#playground`.
 pub fn run() {
@@ -92,7 +94,7 @@ fn App(props: &AppProps) -> Html {
     let table = has_table.then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
     let stage = snapshot
         .previewed_view()
-        .map_or(stage, |view| chart(&snapshot.playback(), view));
+        .map_or(stage, |view| preview(&snapshot, &painter, view));
 
     html! {
         <>
@@ -117,6 +119,26 @@ fn App(props: &AppProps) -> Html {
             { around }
         </>
     }
+}
+
+/// Draws a diagram in the place of the stage.
+fn preview(page: &Page, painter: &ByAddress<Painter>, view: View) -> Html {
+    html! { <>{ chart(&page.playback(), view) }<ShownTime page={page.clone()} painter={painter.clone()} /></> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ShownTimeProps {
+    page: Page,
+    painter: ByAddress<Painter>,
+}
+
+/// Updates the slider and the readout after each rendering, as the stage does when it is shown.
+#[component]
+fn ShownTime(props: &ShownTimeProps) -> Html {
+    let (time, painter) = (&props.page.time, props.painter.0.clone());
+    let (instant, is_still) = (time.instant.get(), !time.mode.is_playing());
+    use_effect(move || painter.show_time(instant, is_still));
+    Html::default()
 }
 
 /// Returns whether the model checker is to start at once, and the handler that opens it in that way.
