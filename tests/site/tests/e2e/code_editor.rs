@@ -86,7 +86,9 @@ async fn play_counterexample(page: &Page) {
     wait_for_text(page, ".story", "The violation").await;
 }
 
+/// Turns the open Share dialog to its figure, and waits until that names the violation.
 async fn wait_for_violation_in_figure(page: &Page) {
+    page.click_button("Put it in a post").await;
     let figure = "return document.querySelector('paxos-figure')?.dataset.drawing ?? ''";
     page.wait_until("the figure names the violation", async |page| {
         page.eval::<String>(figure)
@@ -512,11 +514,8 @@ fn share_offers_the_counterexample_and_escape_closes_the_settings() {
         page.button("Play it").await;
         page.click_button("Share").await;
         page.click_button("Share the counterexample").await;
-        page.wait_until("the focus stays in the dialog", async |page| {
-            page.focused_name().await == "Close share"
-        })
-        .await;
-        page.click_button("Put it in a post").await;
+        wait_for_text(&page, ".story", "Counterexample").await;
+        assert_eq!(page.focused_name().await, "Close share");
         wait_for_violation_in_figure(&page).await;
         page.click_button("Close share").await;
 
