@@ -80,7 +80,7 @@ fn a_leader_in_a_minority_is_shown_to_lack_votes() {
 fn chaos_injects_faults_after_a_switch_of_protocol() {
     browser_test(async |page| {
         page.open("?speed=16").await;
-        page.click_in_menu("More", "Multi-Paxos").await;
+        page.click_in_scenarios("Multi-Paxos").await;
         wait_for_first_reply(&page).await;
         page.click_button("Chaos").await;
         wait_for_js(
@@ -89,16 +89,20 @@ fn chaos_injects_faults_after_a_switch_of_protocol() {
             "document.querySelector('[data-role=down]')",
         )
         .await;
-        page.click_in_menu("More", "Single-decree").await;
+        page.click_in_scenarios("Paxos").await;
         wait_for_js(
             &page,
             "the log is gone",
             "!document.querySelector('.log-stage')",
         )
         .await;
-        assert!(!page.has_button("Stop chaos").await);
+        let is_on = async |page: &Page| {
+            let pressed = page.button("Chaos").await.attr("aria-pressed").await;
+            pressed.unwrap().as_deref() == Some("true")
+        };
+        assert!(!is_on(&page).await);
         page.click_button("Chaos").await;
-        page.button("Stop chaos").await;
+        page.wait_until("chaos is on", is_on).await;
     });
 }
 
@@ -141,6 +145,9 @@ fn sixteen_clients_hide_neither_the_servers_nor_the_verdict() {
         }
         assert_eq!(page.with_role("client").await.len(), 16);
         for (width, height) in [(1280, 800), (1366, 650), (390, 844)] {
+            if width < 860 {
+                page.close_panel().await;
+            }
             page.set_viewport(width, height).await;
             page.wait_until(&format!("everything is in view at {width}"), async |page| {
                 page.eval(ALL_IN_VIEW).await
