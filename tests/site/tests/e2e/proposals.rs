@@ -127,10 +127,8 @@ fn a_proposer_that_is_down_cannot_propose_and_the_page_says_why() {
             !page.has_button("Propose for P").await
         })
         .await;
-        let card: String = page
-            .eval("return document.querySelector('[data-process=P]').textContent")
-            .await;
-        assert!(card.contains("down"), "the reason is visible: {card:?}");
+        let why = page.obstacle().await.unwrap_or_default();
+        assert!(why.contains("down"), "the reason is visible: {why:?}");
     });
 }
 
