@@ -142,8 +142,10 @@ fn a_run_is_saved_as_a_gif() {
         page.eval::<()>(CAPTURE_DOWNLOADS).await;
         page.click_button("Preview and share").await;
         // The dialog scrolls to the preview once that is drawn.
-        page.wait_until("the preview is drawn", async |page| caption(page).await.is_some())
-            .await;
+        page.wait_until("the preview is drawn", async |page| {
+            caption(page).await.is_some()
+        })
+        .await;
         page.click_button("Back").await;
         page.click_button("Save a picture").await;
         page.click_button("Save as GIF").await;

@@ -55,6 +55,12 @@ fn every_message_has_a_uniquely_named_button() {
             "Actions for Prepare(1.P), P → A, a duplicate",
         )
         .await;
+        // Collapse the actions, whose Drop has the name of the tool in the dock.
+        page.click_button("Actions for Prepare(1.P), P → A").await;
+        page.wait_until("the actions are collapsed", async |page| {
+            !page.has_button("Duplicate").await
+        })
+        .await;
         assert_unique_names(&page.roles_and_names().await);
     });
 }
@@ -93,7 +99,7 @@ fn session_can_be_operated_by_roles_and_names_alone() {
             ("group", "Cluster"),
             ("group", "Time"),
             ("tab", "Diagram"),
-            ("region", "Details"),
+            ("tablist", "Details"),
             ("region", "Lesson"),
             ("heading", "A late proposer"),
             ("textbox", "Value for P"),

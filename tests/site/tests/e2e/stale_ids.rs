@@ -105,10 +105,9 @@ fn message_card_says_not_sent_yet_after_stepping_back() {
     browser_test(async |page| {
         page.open("?scenario=duel").await;
         page.step().await;
-        page.show_tab("Messages").await;
-        page.click_button("Actions for Prepare(1.P), P → A").await;
+        let message = page.center_of("[data-flight] .touch").await;
+        page.tap(site_tests::Pointer::Mouse, message).await;
         page.button("Duplicate").await;
-        page.show_tab("Events").await;
         page.click_button("Step back").await;
         page.wait_until("the card says that the message is unsent", async |page| {
             let card = "return document.querySelector('.popover')?.textContent ?? ''";
