@@ -72,7 +72,7 @@ fn the_speed_can_be_chosen() {
         // At speeds up to 2, playback slows down for captions to be read.
         let steady = speeds.iter().position(|&speed| speed > 2.0);
         for position in [steady.expect("a speed is above 2"), speeds.len() - 1] {
-            page.open("").await;
+            page.open("?scenario=hello").await;
             page.select_option("Speed", position).await;
             assert_speed(&page, speeds[position]).await;
         }
