@@ -110,6 +110,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
         page.tap(pointer, at).await;
     };
     let press = async |name: &str| tap(page.position_of_button(name).await).await;
+    let until = async |what: &str, script: &str| wait_for_js(page, what, script).await;
     let write = async |field: &str, text: &str| {
         gestures.set(gestures.get() + 1);
         page.wait_until(&format!("{field} has the focus"), async |page| {
@@ -136,37 +137,22 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
         .await;
     press_repeatedly(page, "<", 3).await;
     press("Play").await;
-    wait_for_js(
-        page,
+    until(
         "both proposers have begun",
         "document.querySelectorAll('[data-flight]').length === 10",
     )
     .await;
     tap(page.position_of("E").await).await;
     press("Crash E").await;
-    wait_for_js(
-        page,
-        "playback resumes",
-        "document.documentElement.dataset.playing === 'true'",
-    )
-    .await;
+    let is_playing = "document.documentElement.dataset.playing === 'true'";
+    until("playback resumes", is_playing).await;
     press("Drop").await;
     tap(page.center_of("[data-flight]:last-child .touch").await).await;
     press("Partition").await;
-    wait_for_js(
-        page,
-        "the line can be drawn",
-        "document.querySelector('.stage.parts')",
-    )
-    .await;
+    until("the tool is active", "document.querySelector('.parts')").await;
     drag_between(page, pointer, acceptors).await;
     gestures.set(gestures.get() + 1);
-    wait_for_js(
-        page,
-        "the partition has its sign",
-        "document.querySelector('.parted')",
-    )
-    .await;
+    until("the sign shows", "document.querySelector('.parted')").await;
     press("Heal").await;
     press_repeatedly(page, ">", 6).await;
     page.wait_until("a value is chosen", async |page| {

@@ -167,6 +167,21 @@ async fn assert_dialog_returns_focus(page: &Page, button: &str) {
     .await;
 }
 
+async fn step_back_in_diagram(page: &Page) {
+    page.show_tab_by_key("Diagram").await;
+    page.tab_to("Time").await;
+    let moment = async |page: &Page| -> String {
+        page.eval("return document.activeElement.ariaValueText")
+            .await
+    };
+    let end = moment(page).await;
+    page.press_key(key::LEFT).await;
+    page.wait_until("the cursor is one event earlier", async |page| {
+        moment(page).await != end
+    })
+    .await;
+}
+
 #[test]
 fn whole_session_works_with_keys_alone() {
     browser_test(async |page| {
@@ -211,18 +226,7 @@ fn whole_session_works_with_keys_alone() {
             state.learned.as_deref() == Some("Hello") && !state.playing
         })
         .await;
-        page.show_tab_by_key("Diagram").await;
-        page.tab_to("Time").await;
-        let moment = async |page: &Page| -> String {
-            page.eval("return document.activeElement.ariaValueText")
-                .await
-        };
-        let end = moment(&page).await;
-        page.press_key(key::LEFT).await;
-        page.wait_until("the cursor is one event earlier", async |page| {
-            moment(page).await != end
-        })
-        .await;
+        step_back_in_diagram(&page).await;
 
         for button in [
             "Scenarios: A late proposer adopts the chosen value",
