@@ -147,8 +147,14 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             Action::View(ViewAction::ShowTab(Tab::Rules)),
         ));
     }
+    // During playback, screen readers get the page's announcements of important events instead.
+    let live = if page.time.mode.is_playing() {
+        "off"
+    } else {
+        "polite"
+    };
     html! {
-        <div class="status explains" role="status">
+        <div class="status explains" role="status" aria-live={live}>
             <div class="caption">{ caption }</div>
             <div class="outcome">{ outcome }{ violation }{ obstacle }{ suggestions(dispatch, advice.moves) }</div>
         </div>
