@@ -346,6 +346,21 @@ fn messages_fly_under_the_captions_of_processes_without_cards() {
 }
 
 #[test]
+fn a_role_is_named_below_a_process_only_if_it_fits() {
+    let acceptors = ["A", "B", "C", "D", "E", "F", "G"];
+    let acceptors = acceptors.map(|id| format!(r#"{{"id": "{id}", "roles": ["acceptor"]}}"#));
+    let text = format!(
+        r#"{{"version": 1, "processes": [{{"id": "P", "roles": ["proposer"]}},
+        {{"id": "Q", "roles": ["proposer"]}}, {}, {{"id": "L", "roles": ["learner"]}}]}}"#,
+        acceptors.join(", ")
+    );
+    let run = Run::new(Arc::new(Scenario::parse(&text).unwrap())).unwrap();
+    let (layout, scene) = laid_out(&run, (390.0, 420.0));
+    assert!(layout.frame.cards().is_none() && layout.frame.upright());
+    assert_eq!(texts(&scene, "caption"), ["learner"]);
+}
+
+#[test]
 fn the_stage_has_one_emphasis_at_a_time() {
     for id in [
         "late-proposer",

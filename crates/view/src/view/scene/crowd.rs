@@ -278,9 +278,9 @@ impl Figure<'_> {
             }
             if is_wide(line) {
                 // If it is still too wide, keep only the ballot or value of an acceptor or a proposer, and drop any
-                // other line. An acceptor's ring still distinguishes a promise from a vote.
+                // other line. An acceptor's ring still distinguishes a promise from a vote, and its shape tells its role.
                 let circle = matches!(self.options.shape, Shape::Circle(_));
-                *line = if circle || has_value {
+                *line = if circle && !self.lines.is_empty() || has_value {
                     main_token(line)
                 } else {
                     Phrase::default()
