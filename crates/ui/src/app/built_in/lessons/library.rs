@@ -106,7 +106,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     let found = Vec::from_iter(found);
     html! {
         <>
-            <div class="catalog">
+            <div class={classes!("catalog", (!page.is_sandbox()).then_some("lessons-first"))}>
                 { starting_points(dispatch) }
                 <div>
                     <input type="search" aria-label={t!("Search scenarios")} placeholder={t!("search: crash, duel, quorum")} value={(*word).clone()} {oninput} />
@@ -315,7 +315,7 @@ fn starting_points(dispatch: &Dispatch) -> Html {
     let last = tab_storage().and_then(|storage| storage.get_item(LAST_PROGRAM).ok()?);
     let href = format!("./?code={}", last.as_deref().unwrap_or("paxos"));
     html! {
-        <div class="starts">
+        <div class="entries">
             <div role="group" aria-labelledby="new-cluster">
                 <h3 id="new-cluster">{ t!("New cluster") }</h3>
                 { start(lu::LuCircleDot, "Paxos", OpenAction::Starter(ProtocolName::Paxos)) }
