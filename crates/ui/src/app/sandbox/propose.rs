@@ -8,13 +8,12 @@ use yew::prelude::*;
 use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
-use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::view::area::Area;
 use crate::view::letters::bold_width;
 
-/// Half the width, in pixels, from which a value field has room for the word on its button.
+/// Half the width, in pixels, from which a value field has room for its button beside it.
 const ROOM_FOR_LABEL: f64 = 58.0;
 /// The width that the button needs beside a name.
 const ROOM_ABOVE: f64 = 80.0;
@@ -129,15 +128,19 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
             }
         })
     };
-    // The button is beside the field, or else above it and beside the name, or else only an icon.
-    let is_beside = props.area.w >= ROOM_FOR_LABEL;
-    let is_above = !is_beside
-        && props.has_free_title
-        && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE;
+    let button_place = if props.area.w >= ROOM_FOR_LABEL {
+        "button-beside"
+    } else if props.has_free_title
+        && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE
+    {
+        "button-above"
+    } else {
+        "button-below"
+    };
     let is_vacant = props.is_idle || !props.text.is_empty();
     let class = classes!(
         is_vacant.then_some("vacant"),
-        is_above.then_some("stacked"),
+        button_place,
         props.is_selected.then_some("selected")
     );
     html! {
@@ -145,9 +148,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
                 title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} {ondragstart} />
-            <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} title={t!("Propose")} {onclick}>
-                if is_beside || is_above { { t!("Propose") } } else { { icon(icondata_lu::LuSendHorizontal) } }
-            </button>
+            <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} {onclick}>{ t!("Propose") }</button>
         </form>
     }
 }

@@ -160,7 +160,7 @@ pub fn Stage(props: &StageProps) -> Html {
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label={t!("Cluster")} tabindex="-1"
             onpointerdown={background.down.clone()} onpointermove={background.pointer_move.clone()}
             onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}
-            ontouchend={cancel_click}>
+            ontouchend={cancel_click} ondragstart={|event: DragEvent| event.prevent_default()}>
             { layers }
             { plans::draw(plans, setup, dispatch) }
             if seen_as.is_none() { <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g> }

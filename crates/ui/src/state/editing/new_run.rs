@@ -35,11 +35,10 @@ pub(in crate::state) struct Change {
 impl Change {
     /// Describes a change of the processes or their roles.
     pub(in crate::state) fn of_processes(why: String, because: &'static str) -> Self {
-        let summary = mark!("The same cluster with different processes.");
         Self {
             why,
             because,
-            summary,
+            summary: "",
         }
     }
 

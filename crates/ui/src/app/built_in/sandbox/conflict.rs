@@ -36,7 +36,7 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
     };
     let visit = conflict.cause.as_ref().map(|cause| {
         let seek = Action::Time(TimeAction::SeekEvent(cause.event));
-        offer(t!("Go to that moment"), Some("primary"), vec![seek])
+        offer(t!("Go to the cause"), Some("primary"), vec![seek])
     });
     let bugs = run.scenario().setup.rules().into_iter();
     let fixes: Vec<_> = bugs

@@ -137,7 +137,6 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     // Once Paxos has worked, point to the way to break it.
     if advice.moves.is_empty()
         && cluster.chosen().is_some()
-        && page.is_at_rest()
         && page.challenge.is_none()
         && setup.rules().is_empty()
         && !setup.possible_rules().is_empty()
