@@ -150,7 +150,7 @@ fn playback_announces_the_outcome_but_not_every_event() {
         let announced = take_announcements(&page).await;
         let all = announced.join(" / ");
         assert!(
-            all.contains("is chosen") && all.contains("learned"),
+            all.contains("“Hello” is chosen") && all.contains("L learns “Hello”"),
             "{all}"
         );
         assert!(announced.len() <= 6, "{announced:#?}");

@@ -80,6 +80,18 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(dispatch, moves) }</div> }
 }
 
+/// Draws the sign for the first violated invariant, if there is one.
+fn violation_sign(cluster: &Cluster) -> Option<Html> {
+    let (invariant, _) = cluster
+        .invariants()
+        .find(|(_, failure)| failure.is_some())?;
+    let says = match invariant {
+        Invariant::Agreement => t!("Two values are chosen"),
+        _ => t!("Invariant violated"),
+    };
+    Some(html! { <p class="obstacle" title={invariant.violation()}>{ says }</p> })
+}
+
 /// Draws the sandbox's caption, and below it one row with the outcome so far and the suggested actions.
 fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
@@ -106,16 +118,6 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             .take()
             .unwrap_or_else(|| html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> }),
     };
-    let mut violated = cluster
-        .invariants()
-        .filter(|(_, failure)| failure.is_some());
-    let violation = violated.next().map(|(invariant, _)| {
-        let says = match invariant {
-            Invariant::Agreement => t!("Two values are chosen"),
-            _ => t!("Invariant violated"),
-        };
-        html! { <p class="obstacle" title={invariant.violation()}>{ says }</p> }
-    });
     let outcome = match cluster.chosen() {
         _ if cluster.failure(Invariant::Agreement).is_some() => Html::default(),
         None if obstacle.is_some() => Html::default(),
@@ -155,7 +157,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <div class="status explains" role="status" aria-live={live}>
             <div class="caption">{ caption }</div>
-            <div class="outcome">{ outcome }{ violation }{ obstacle }{ suggestions(dispatch, advice.moves) }</div>
+            <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }{ suggestions(dispatch, advice.moves) }</div>
         </div>
     }
 }
