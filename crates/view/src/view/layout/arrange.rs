@@ -18,6 +18,8 @@ pub(crate) const ACCEPTOR_X: [f64; 3] = [0.66, 0.83, 0.2];
 /// More acceptors than this get one-line cards in a blog's column. Those are wider, so they stand at `MANY_X`.
 const MANY: usize = 5;
 const MANY_X: f64 = 0.61;
+/// How far the ends of a column of more than `MANY` acceptors bend toward the proposers, which staggers their captions.
+const BEND: f64 = 28.0;
 /// The factor by which a ring of servers is widened, to leave room for labels between their cards.
 const RING_STRETCH: f64 = 1.55;
 /// The acceptors' positions in the files of the first lessons. They differ from the default, but cannot change because
@@ -64,9 +66,9 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
             .any(|(id, places)| scenario.id == *id && places.contains(&(place.x, place.y)))
 }
 
-/// Returns where unmoved processes are shown: up to nine acceptors evenly spaced in a
-/// column, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors
-/// move toward the empty side.
+/// Returns where unmoved processes are shown: up to nine acceptors evenly spaced in a column, which bends if there are
+/// many, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors move
+/// toward the empty side.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
@@ -99,6 +101,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
         (true, false) => ACCEPTOR_X[1],
         (false, _) => ACCEPTOR_X[2],
     };
+    let bend = if count > MANY { BEND } else { 0.0 };
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
     for (index, (_, place)) in acceptors.enumerate() {
@@ -108,7 +111,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,
         };
         *place = Place {
-            x: PLANE_WIDTH * x,
+            x: PLANE_WIDTH * x - bend * share * share,
             y: PLANE_HEIGHT / 2.0 + 230.0 * share,
         };
     }

@@ -70,7 +70,14 @@ impl<'a> Floor<'a> {
             frame.text_below(*figure)
         };
         let down = cluster.processes().filter(|(_, process)| !process.up);
-        let down = down.filter_map(|(id, _)| frame.down_label(*figures.get(usize::from(id.0))?));
+        let down = down.filter_map(|(id, _)| {
+            let figure = figures.get(usize::from(id.0))?;
+            // A crashed process says "down" below itself even in a row that has no other captions.
+            if is_crowd && frame.upright() && frame.has_names() && !frame.has_captions() {
+                return Some(captions_of(figure));
+            }
+            frame.down_label(*figure)
+        });
         Self {
             figures,
             partial_quorums: Vec::new(),
