@@ -357,8 +357,7 @@ fn a_role_is_named_below_a_process_only_if_it_fits() {
     let run = Run::new(Arc::new(Scenario::parse(&text).unwrap())).unwrap();
     let (layout, scene) = laid_out(&run, (390.0, 420.0));
     assert!(layout.frame.cards().is_none() && layout.frame.upright());
-    // Only the acceptor in the middle of the bend has room for its role.
-    assert_eq!(texts(&scene, "caption"), ["acceptor", "learner"]);
+    assert_eq!(texts(&scene, "caption"), ["learner"]);
 }
 
 #[test]

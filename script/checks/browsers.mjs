@@ -23,6 +23,7 @@ const ALLOWED = new Set(
     'only the look differs without it': `scrollbar-color scrollbar-gutter scrollbar-width text-wrap hanging-punctuation
     overflow-anchor forced-color-adjust print-color-adjust:exact -webkit-touch-callout break-after:avoid page
     font-family:ui-monospace`,
+    'each browser has one of them': '-webkit-slider-thumb -moz-range-thumb',
     'the code tests for it first':
       'adoptedStyleSheets checkVisibility replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
     'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
