@@ -45,12 +45,19 @@ const session = scenario => JSON.stringify({
 
 const keep = text => `const done = arguments[0]; localStorage.setItem('paxos-session', ${JSON.stringify(text)}); done();`;
 
+/** The lowest speed at which playback does not slow down for captions, which would lighten the load. */
+const SPEED = 5;
+
 /** Begins to play, maybe two runs beside each other, and takes the time of each frame. */
 const watch = compares => `
   const done = arguments[0];
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
   (async () => {
     while (!document.querySelector('[data-ready=true]')) await pause(5);
+    const speed = document.querySelector('select[aria-label=Speed]');
+    speed.value = '${SPEED}';
+    speed.dispatchEvent(new Event('change', { bubbles: true }));
+    await pause(100);
     const real = window.requestAnimationFrame.bind(window);
     const took = [];
     window.requestAnimationFrame = callback => real(async now => {
@@ -78,7 +85,7 @@ const watch = compares => `
     done({ frames, median: at(0.5), p95: at(0.95), longest: at(1), counts, processes: document.querySelectorAll('[data-process]').length });
   })();`;
 
-/** Waits until quick playback reaches a virtual time, and leaves it paused at normal speed. */
+/** Waits until quick playback reaches a virtual time, and leaves it paused. */
 const reach = time => `
   const done = arguments[0];
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
@@ -89,9 +96,6 @@ const reach = time => `
       await pause(50);
     }
     document.querySelector('button[aria-label=Pause]')?.click();
-    const speed = document.querySelector('select[aria-label=Speed]');
-    speed.value = '1';
-    speed.dispatchEvent(new Event('change', { bubbles: true }));
     done();
   })();`;
 

@@ -118,6 +118,16 @@ impl Branch {
         self.fork
     }
 
+    /// Returns the command that opened the branch. The first branch has none.
+    #[doc(hidden)]
+    pub fn opening_command(&self) -> Option<&Command> {
+        self.parent?;
+        let first = self
+            .commands
+            .get(commands_before(&self.commands, self.fork.steps))?;
+        Some(&first.command)
+    }
+
     /// Returns the position up to which the branch has been played.
     pub fn end(&self) -> Position {
         self.end

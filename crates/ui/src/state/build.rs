@@ -90,6 +90,11 @@ pub trait Runs {
     /// Returns the name of the first property that a run has violated, and the time of the violation if it is known.
     fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)>;
 
+    /// Returns whether a run has a violation at which the sandbox stops playing.
+    fn has_stopping_violation(run: &Run) -> bool {
+        Self::violation(run).is_some()
+    }
+
     /// Returns the chosen value and the first learned value.
     fn decided(&self) -> [Option<String>; 2];
 
@@ -181,13 +186,8 @@ pub trait ManualDelivery {
         false
     }
 
-    /// Returns whether the possible next actions are listed now or later, and so need room.
-    fn will_list_next_actions(&self) -> bool;
-
     /// Returns whether the possible next actions are listed.
-    fn lists_next_actions(&self) -> bool {
-        self.will_list_next_actions()
-    }
+    fn lists_next_actions(&self) -> bool;
 
     /// Switches the shown run from manual to timed delivery.
     fn end_manual_delivery(&mut self);

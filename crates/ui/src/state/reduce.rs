@@ -15,7 +15,7 @@ use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
 use super::{
     Action, Build, ChallengeAction, ClusterAction, Editing, LessonAction, Mode, Notice,
-    NoticeAction, Offer, OpenAction, Page, Runs, StageItem, TimeAction, Tool, ViewAction,
+    NoticeAction, Offer, OpenAction, Page, Runs, StageItem, TimeAction, ViewAction,
 };
 
 impl Page {
@@ -121,8 +121,7 @@ impl Page {
             _ => false,
         };
         if action.ends_tool() {
-            self.stage.tool = Tool::Drag;
-            self.stage.picked.clear();
+            self.end_tool();
         }
         if !action.keeps_shown_note() {
             self.notes.shown = None;

@@ -113,6 +113,18 @@ impl<P: Protocol> Run<P> {
         }
     }
 
+    /// Returns the caption of the latest key event that is a milestone or more than routine progress.
+    #[doc(hidden)]
+    pub fn milestone_caption(&self, names: &Names<P>) -> Option<String> {
+        let events = self.events();
+        let is_milestone = |&index: &usize| match &events[index].fact {
+            Fact::Step { step, .. } if P::summary(step).milestone.is_some() => true,
+            fact => importance(fact) > Some(Importance::Progress),
+        };
+        let mut recent = (0..events.len()).rev().take(MAX_SCANNED);
+        Some(self.caption_of(recent.find(is_milestone)?, names))
+    }
+
     /// Returns the ballot of the latest key event that has one.
     #[doc(hidden)]
     pub fn key_ballot(&self) -> Option<Ballot> {

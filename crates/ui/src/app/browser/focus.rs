@@ -4,35 +4,34 @@ use std::cell::Cell;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement};
+use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement, MouseEvent};
 
 use super::dom::find;
+
+/// Focuses the first element that matches the selector. Returns `None` if there is none.
+pub fn focus(selector: &str) -> Option<()> {
+    // SVG elements have `focus` too, so the cast is safe.
+    let found: HtmlElement = find::<Element>(selector)?.unchecked_into();
+    found.focus().ok()
+}
+
+/// Like [`focus`], but does not scroll: on a phone, the element may be far from what the user is looking at.
+fn focus_in_place(selector: &str) -> Option<()> {
+    let stay = FocusOptions::new();
+    stay.set_prevent_scroll(true);
+    let found: HtmlElement = find::<Element>(selector)?.unchecked_into();
+    found.focus_with_options(&stay).ok()
+}
 
 /// Focuses the stage, which is the picture of the cluster, so that the focus is not lost with an element that is being
 /// removed.
 pub fn focus_stage() {
-    if let Some(stage) = find::<Element>("svg.stage") {
-        // On a phone the user has scrolled to the controls, so do not scroll away from them.
-        let stay = FocusOptions::new();
-        stay.set_prevent_scroll(true);
-        // SVG elements have `focus` too, so the cast is safe.
-        let _ = stage
-            .unchecked_ref::<HtmlElement>()
-            .focus_with_options(&stay);
-    }
+    focus_in_place("svg.stage");
 }
 
 /// Focuses a lesson's Next button once it is rendered, or else the stage.
 pub fn focus_next_button() {
-    let focus = || match find::<HtmlElement>(".walk .next") {
-        Some(next) => {
-            // On a phone the button may be below the stage. Do not scroll to it, so that the stage stays in view.
-            let stay = FocusOptions::new();
-            stay.set_prevent_scroll(true);
-            let _ = next.focus_with_options(&stay);
-        }
-        None => focus_stage(),
-    };
+    let focus = || focus_in_place(".walk .next").unwrap_or_else(focus_stage);
     Timeout::new(0, focus).forget();
 }
 
@@ -40,12 +39,21 @@ pub fn focus_next_button() {
 /// element.
 pub fn focus_soon(selector: impl Into<String>) {
     let selector = selector.into();
-    after_rendering(Box::new(move || {
-        if let Some(found) = find::<Element>(&selector) {
-            // SVG elements have `focus` too, so the cast is safe.
-            let _ = found.unchecked_ref::<HtmlElement>().focus();
-        }
-    }));
+    after_rendering(Box::new(move || _ = focus(&selector)));
+}
+
+/// Returns an adapter for `Callback::reform` that calls [`focus_soon`], for a button that is about to disappear.
+pub fn focusing(selector: &'static str) -> impl Fn(MouseEvent) -> MouseEvent {
+    move |event| {
+        focus_soon(selector);
+        event
+    }
+}
+
+/// An adapter for `Callback::reform` that calls [`focus_stage`].
+pub fn focusing_stage(event: MouseEvent) -> MouseEvent {
+    focus_stage();
+    event
 }
 
 thread_local! {
@@ -69,11 +77,7 @@ pub fn rendered() {
 /// Focuses the first button or field in the popover that is about to open for the selected process or message.
 pub fn enter_card() {
     after_rendering(Box::new(|| {
-        if start_typing(VALUE_FIELD).is_none()
-            && let Some(button) = find::<HtmlElement>(".popover button")
-        {
-            let _ = button.focus();
-        }
+        start_typing(VALUE_FIELD).or_else(|| focus(".popover button"));
     }));
 }
 

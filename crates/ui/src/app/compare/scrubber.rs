@@ -7,8 +7,7 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use crate::app::state::{Action, Dispatch, Mode, Page, SideBySide, TimeAction};
-use crate::app::widgets::buttons::press;
-use crate::app::widgets::icon::icon;
+use crate::app::widgets::play_button::PlayButton;
 use crate::base::i18n::sentences;
 use crate::base::t;
 use crate::compare::{Comparison, Side};
@@ -65,20 +64,19 @@ impl Scrubber<'_> {
             animator: animator.clone(),
             dispatch: self.dispatch.clone(),
         };
-        let (word, action, sign) = match plays {
-            true => (t!("Pause"), TimeAction::Pause, icondata_lu::LuPause),
-            false => (t!("Play"), TimeAction::Play, icondata_lu::LuPlay),
-        };
         let (now, end) = (
             self.side_by_side.instant.get() as u64,
             self.side_by_side.comparison.end,
         );
         let standings = self.side_by_side.standings();
         let says = sentences(standings.map(|standing| standing.says));
-        let onclick = press(self.dispatch, Action::Time(action), None);
+        let play = PlayButton {
+            class: "icon round primary",
+            ..PlayButton::default()
+        };
         html! {
             <div class={classes!("scrubber", alone.then_some("alone"))} ref={area}>
-                <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ icon(sign) }</button>
+                { play.draw(self.page, self.dispatch) }
                 <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label={t!("Time in both runs")}
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
                     aria-valuetext={t!("{now} of {end}. {outcomes}", outcomes = says, end = self.side_by_side.comparison.moment(end))}

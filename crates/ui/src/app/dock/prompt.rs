@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::{focus_soon, focus_stage};
+use crate::app::browser::focus::{focus_soon, focusing_stage};
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Tool, ViewAction};
 use crate::app::widgets::buttons::{plain_button, press};
 use crate::base::t;
@@ -26,15 +26,9 @@ pub fn prompt(page: &Page, dispatch: &Dispatch) -> Html {
         <div class="prompt asking">
             <p aria-live="polite">{ says }</p>
             if page.stage.tool == Tool::Partition { { split_button(page, dispatch) } }
-            { plain_button(t!("Cancel").into(), cancel.reform(leaving)) }
+            { plain_button(t!("Cancel").into(), cancel.reform(focusing_stage)) }
         </div>
     }
-}
-
-/// Moves the focus off a button that is about to disappear.
-fn leaving(event: MouseEvent) -> MouseEvent {
-    focus_stage();
-    event
 }
 
 /// Draws the button that separates the picked processes from the rest.
@@ -51,7 +45,7 @@ fn split_button(page: &Page, dispatch: &Dispatch) -> Html {
         if event.detail() == 0 {
             focus_soon(".status button");
         }
-        leaving(event)
+        focusing_stage(event)
     });
     html! {
         <button type="button" class="primary" aria-disabled={off.is_some().to_string()} {onclick}>{ t!("Split") }</button>

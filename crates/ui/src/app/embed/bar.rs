@@ -2,16 +2,17 @@
 //!
 //! A *note* is a text attached to a moment of a run. `Run::beats` lists the notes.
 
-use icondata_lu::{LuPause, LuPlay, LuRotateCcw, LuStepBack, LuStepForward};
+use icondata_lu::{LuRotateCcw, LuStepBack, LuStepForward};
 use yew::prelude::*;
 
 use crate::app::lessons::note::Ring;
 use crate::app::parts::PARTS;
+use crate::app::playback::controls::{is_at_start, step_buttons};
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};
-use crate::app::widgets::buttons::{IconButton, press};
-use crate::app::widgets::icon::Icon;
+use crate::app::widgets::buttons::IconButton;
+use crate::app::widgets::play_button::PlayButton;
 use crate::base::t;
 use crate::history::Run;
 use crate::view::acts::is_at_rest;
@@ -21,9 +22,10 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
     let session = page.session.borrow();
     let run = session.run();
     let count = run.beats().len();
-    let (back, next) = match has_notes {
-        true => from_note_to_note(page, run, dispatch),
-        false => from_event_to_event(run, dispatch),
+    let [back, next] = if has_notes {
+        note_buttons(page, run, dispatch)
+    } else {
+        step_buttons(run, why_over(run), dispatch)
     };
     html! {
         <div class="bar" role="group" aria-label={t!("Time")}>
@@ -42,81 +44,43 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
     }
 }
 
-fn is_at_start(run: &Run) -> bool {
-    run.cursor().steps == 0 && run.events().is_empty()
-}
-
 /// Returns the reason for disabling Play and Step, if no event is left in the run.
 fn why_over(run: &Run) -> Option<&'static str> {
     is_at_rest(run, None).then_some(t!("nothing is left to happen"))
 }
 
 /// Draws the Back and Next buttons that move between notes.
-fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html) {
-    let is_first = page.note_before(run).is_none();
-    let first = is_first.then_some(t!("this is the beginning"));
+fn note_buttons(page: &Page, run: &Run, dispatch: &Dispatch) -> [Html; 2] {
     let has_question = page.teaching.asked.is_some();
     let is_last = !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none();
-    let last = is_last.then_some(t!("this is the last note"));
-    let back = press(dispatch, Action::Lesson(LessonAction::Back), first);
-    let next = press(dispatch, Action::Lesson(LessonAction::Next), last);
-    (
-        sign(t!("Back"), LuStepBack, first, back),
-        sign(t!("Next"), LuStepForward, last, next),
-    )
-}
-
-/// Draws the buttons that step between events, for a run without notes.
-fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
-    let first = is_at_start(run).then_some(t!("this is the beginning"));
-    let last = why_over(run);
-    let back = press(dispatch, Action::Time(TimeAction::StepBack), first);
-    let next = press(dispatch, Action::Time(TimeAction::Step), last);
-    (
-        sign(t!("Step back"), LuStepBack, first, back),
-        sign(t!("Step"), LuStepForward, last, next),
-    )
-}
-
-/// Draws an icon button. If `off` gives a reason, the button is disabled.
-fn sign(
-    name: &'static str,
-    icon: Icon,
-    off: Option<&'static str>,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    IconButton {
-        off,
-        ..IconButton::bare(icon, name)
-    }
-    .draw(onclick)
+    let back = IconButton {
+        off: page
+            .note_before(run)
+            .is_none()
+            .then_some(t!("this is the beginning")),
+        ..IconButton::bare(LuStepBack, t!("Back"))
+    };
+    let next = IconButton {
+        off: is_last.then_some(t!("this is the last note")),
+        ..IconButton::bare(LuStepForward, t!("Next"))
+    };
+    [(back, LessonAction::Back), (next, LessonAction::Next)]
+        .map(|(button, action)| button.sending(dispatch, Action::Lesson(action)))
 }
 
 /// Draws the button that plays, pauses or replays.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
-    let start = is_at_start(run);
+    let over = why_over(run);
     // A run may have no events at its start, if its author left the first action to the reader. Then disable Play
     // instead of offering Replay.
-    let why_disabled = why_over(run).filter(|_| start);
-    let send = |action, off| press(dispatch, Action::Time(action), off);
-    let (word, onclick, icon) = match page.time.mode {
-        mode if mode.is_playing() => (t!("Pause"), send(TimeAction::Pause, None), LuPause),
-        _ if why_over(run).is_some() && !start && page.teaching.asked.is_none() => {
-            let dispatch = dispatch.clone();
-            let again = Callback::from(move |_: MouseEvent| {
-                dispatch.dispatch(Action::Time(TimeAction::Restart));
-                dispatch.dispatch(Action::Time(TimeAction::Play));
-            });
-            (t!("Replay"), again, LuRotateCcw)
-        }
-        _ => (t!("Play"), send(TimeAction::Play, why_disabled), LuPlay),
-    };
-    let button = IconButton {
+    let off = if is_at_start(run) { over } else { None };
+    let replays = over.is_some() && off.is_none() && page.teaching.asked.is_none();
+    let button = PlayButton {
         class: "primary",
-        off: why_disabled,
-        ..IconButton::new(icon, word)
+        off,
+        replay: replays.then_some(Action::Time(TimeAction::Play)),
     };
-    button.draw(onclick)
+    button.draw(page, dispatch)
 }
 
 /// Draws a ring around the Next button that counts down the time for reading the current note.

@@ -11,10 +11,11 @@ use crate::app::log_table::TablePlace;
 use crate::app::log_table::legend::legend;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
+use crate::app::panels::tabs::panel_toggle;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction, violation};
+use crate::app::state::{Dispatch, Page, Tab, violation};
 use crate::app::timeline::{chart, chosen_view};
 use crate::app::widgets::buttons::press;
 use crate::base::t;
@@ -48,12 +49,7 @@ pub fn embedded(
     }
     let full = has_tools() && kind == Controls::Full;
     let has_diagram = page.tab() == Some(Tab::Diagram);
-    let toggle = if has_diagram {
-        ViewAction::ClosePanel
-    } else {
-        ViewAction::ShowTab(Tab::Diagram)
-    };
-    let toggle_diagram = press(dispatch, Action::View(toggle), None);
+    let toggle_diagram = press(dispatch, panel_toggle(Tab::Diagram, has_diagram), None);
     // The tools of full controls need the cluster, so there the panel shows the view.
     let view = chosen_view(page.session.borrow().run()).filter(|view| view.is_diagram() && !full);
     let hidden = kind == Controls::None;

@@ -5,14 +5,13 @@
 //! that was added to a run, by a user or automatically. The *sandbox* is the screen on which the user builds and
 //! controls a cluster. An *embed* is this page inside a frame of another site.
 
-use icondata_lu::{LuChevronLeft, LuPause, LuPlay, LuRotateCcw};
+use icondata_lu::LuChevronLeft;
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
 use crate::app::rich_text::with_label;
-use crate::app::widgets::buttons::IconButton;
-use crate::app::widgets::buttons::{plain_button, press};
-use crate::app::widgets::icon::icon;
+use crate::app::widgets::buttons::{IconButton, plain_button, press, press_all};
+use crate::app::widgets::play_button::PlayButton;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
@@ -21,10 +20,10 @@ use crate::simulation::visible;
 use super::note::{Ring, caption, takeaway};
 use super::quiz::{self, answers};
 use crate::app::browser::dom::on_typed;
-use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
+use crate::app::browser::focus::{focus_next_button, focusing, focusing_stage};
 use crate::app::state::{
     Action, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction, Lessons,
-    NarrateAction, Page, Runs, Screen, ScreenAction, TimeAction,
+    NarrateAction, Page, Runs, Screen, ScreenAction,
 };
 
 /// Draws the card, if a lesson, a narration, an experiment or a quiz question is shown.
@@ -64,15 +63,14 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
-    let first = page.note_before(run).is_none();
-    let first = first.then_some(t!("this is the beginning"));
-    let onclick = press(dispatch, Action::Lesson(LessonAction::Back), first);
-    html! {
-        <button type="button" class="icon round previous" aria-label={t!("Back")} title={first.unwrap_or(t!("Previous note (P)"))}
-            aria-disabled={first.is_some().to_string()} {onclick}>
-            { icon(LuChevronLeft) }
-        </button>
-    }
+    let is_first = page.note_before(run).is_none();
+    let button = IconButton {
+        class: "icon round previous",
+        hint: Some(t!("Previous note (P)").into()),
+        off: is_first.then_some(t!("this is the beginning")),
+        ..IconButton::new(LuChevronLeft, t!("Back"))
+    };
+    button.sending(dispatch, Action::Lesson(LessonAction::Back))
 }
 
 /// Draws a progress bar with a segment for each step, and one slider over all segments.
@@ -115,29 +113,15 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 
 /// Draws the Play, Pause or Replay button.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
-    let send = |action: Action| press(dispatch, action, None);
     // The last note may come after the last event, so offer Replay only once neither an event nor a note is left.
     let over = run.next_due().is_none() && page.note_after(run).is_none();
     let over = over && page.teaching.asked.is_none();
-    let (name, sign, onclick) = if page.time.mode.is_playing() {
-        let pause = send(Action::Time(TimeAction::Pause));
-        (t!("Pause"), LuPause, pause)
-    } else if over {
-        let dispatch = dispatch.clone();
-        let again = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::Time(TimeAction::Restart));
-            dispatch.dispatch(Action::Lesson(LessonAction::Begin));
-        });
-        (t!("Replay"), LuRotateCcw, again)
-    } else {
-        let play = send(Action::Time(TimeAction::Play));
-        (t!("Play"), LuPlay, play)
-    };
-    let button = IconButton {
+    let button = PlayButton {
         class: "icon round",
-        ..IconButton::new(sign, name)
+        replay: over.then_some(Action::Lesson(LessonAction::Begin)),
+        ..PlayButton::default()
     };
-    button.draw(onclick)
+    button.draw(page, dispatch)
 }
 
 /// Returns whether the lesson has reached its last note.
@@ -157,21 +141,16 @@ fn position(page: &Page) -> Option<CoursePosition> {
 }
 
 fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
-    let onclick = press(dispatch, Action::Lesson(LessonAction::Resume), None).reform(|event| {
-        focus_soon(".walk .next");
-        event
-    });
+    let onclick =
+        press(dispatch, Action::Lesson(LessonAction::Resume), None).reform(focusing(".walk .next"));
     html! { <button type="button" {class} {onclick}>{ t!("Back to the lesson") }</button> }
 }
 
 /// Draws the button that returns from a model checker's counterexample to the run that was checked.
 fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
-    let (checked, dispatch) = (page.checked_run()?, dispatch.clone());
-    let onclick = Callback::from(move |_| {
-        dispatch.dispatch(Action::History(HistoryAction::ShowRun(checked)));
-        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
-        focus_stage();
-    });
+    let show = Action::History(HistoryAction::ShowRun(page.checked_run()?));
+    let enter = Action::Screen(ScreenAction::Enter(Screen::Build));
+    let onclick = press_all(dispatch, [show, enter]).reform(focusing_stage);
     Some(html! { <button type="button" {class} {onclick}>{ t!("Back to your cluster") }</button> })
 }
 
@@ -232,11 +211,8 @@ fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         count @ 1.. if page.own_narration().is_some() => t!("Edit notes (⚠ {count} flagged)"),
         _ => t!("Edit notes").into(),
     };
-    let onclick =
-        press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None).reform(|event| {
-            focus_soon(".narration input");
-            event
-        });
+    let onclick = press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None)
+        .reform(focusing(".narration input"));
     plain_button(label.into(), onclick)
 }
 

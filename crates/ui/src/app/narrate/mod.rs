@@ -6,7 +6,7 @@ mod note;
 use yew::prelude::*;
 
 use crate::app::browser::dom::on_typed;
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::state::{Action, Dialog, Dispatch, NarrateAction, Page, TeachAction};
 use crate::app::widgets::buttons::{close_button, plain_button, press};
 use crate::app::widgets::dialog::open;
@@ -30,10 +30,7 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
         let steps = stops.moments[index].map_or(u64::MAX, |moment| moment.steps);
         (steps, index as u64)
     });
-    let onclose = narrate(dispatch, NarrateAction::Edit(false)).reform(|event| {
-        focus_soon(".add-note");
-        event
-    });
+    let onclose = narrate(dispatch, NarrateAction::Edit(false)).reform(focusing(".add-note"));
     let oninput = {
         let dispatch = dispatch.clone();
         on_typed(move |title| dispatch.dispatch(Action::Narrate(NarrateAction::SetTitle(title))))

@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::app::browser::dom::on_typed;
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::state::{Action, Dispatch, Editing, NarrateAction, Page};
 use crate::app::widgets::buttons::{plain_button, press};
 use crate::app::widgets::choice::Choice;
@@ -28,10 +28,7 @@ fn narrate_and_focus(
     action: NarrateAction,
     selector: &'static str,
 ) -> Callback<MouseEvent> {
-    narrate(dispatch, action).reform(move |event| {
-        focus_soon(selector);
-        event
-    })
+    narrate(dispatch, action).reform(focusing(selector))
 }
 
 /// Draws the note with this index.

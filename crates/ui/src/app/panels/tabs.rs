@@ -1,14 +1,12 @@
 //! The panel and its tabs. It is a column in a wide window, and a sheet on a phone.
 
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::event_list::EventList;
 use super::message_list::in_flight;
 use super::process_states::process_states;
 use super::settings::settings;
-use crate::app::browser::dom::find;
-use crate::app::browser::focus::focus_stage;
+use crate::app::browser::focus::{focus, focus_stage};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::storage::write;
 use crate::app::parts::PARTS;
@@ -111,9 +109,16 @@ fn tab_of(view: Tab) -> Tab {
 }
 
 fn focus_tab(tab: Tab) {
-    if let Some(button) = find::<HtmlElement>(&format!("#tab-{}", tab.name())) {
-        let _ = button.focus();
-    }
+    focus(&format!("#tab-{}", tab.name()));
+}
+
+/// Returns the action that opens a tab, or closes the panel if that tab is open.
+pub fn panel_toggle(tab: Tab, is_open: bool) -> Action {
+    Action::View(if is_open {
+        ViewAction::ClosePanel
+    } else {
+        ViewAction::ShowTab(tab)
+    })
 }
 
 /// Draws the row of tabs. Pressing the open one closes the panel.
@@ -123,11 +128,7 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
     let open = page.tab().map(tab_of);
     let draw = |(index, &tab): (usize, &Tab)| {
         let is_open = open == Some(tab);
-        let toggle = if is_open {
-            ViewAction::ClosePanel
-        } else {
-            ViewAction::ShowTab(tab)
-        };
+        let toggle = panel_toggle(tab, is_open);
         let (tabs, send) = (offered.clone(), dispatch.clone());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
@@ -148,7 +149,7 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
             <button key={tab.name()} type="button" role="tab" id={format!("tab-{}", tab.name())} aria-controls="tab-panel"
                 aria-label={(tab == Tab::Check).then(|| t!("opens English" @ "Check every schedule"))}
                 aria-selected={is_open.to_string()} tabindex={if is_stop { "0" } else { "-1" }}
-                onclick={press(dispatch, Action::View(toggle), None)} {onkeydown}>{ translate(tab.name()) }</button>
+                onclick={press(dispatch, toggle, None)} {onkeydown}>{ translate(tab.name()) }</button>
         }
     };
     html! { <div class="tabs" role="tablist" aria-label={t!("Details")}>{ for offered.iter().enumerate().map(draw) }</div> }

@@ -1,8 +1,7 @@
 //! The transport bar, which has the playback controls: restart, step, play, the time slider and the branches.
 
 use icondata_lu::{
-    LuHand, LuMessageSquarePlus, LuPause, LuPlay, LuRedo2, LuRotateCcw, LuStepBack, LuStepForward,
-    LuUndo2,
+    LuHand, LuMessageSquarePlus, LuRedo2, LuRotateCcw, LuStepBack, LuStepForward, LuUndo2,
 };
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -22,9 +21,10 @@ use crate::app::widgets::buttons::{IconButton, press};
 use crate::app::widgets::calm::calm;
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
+use crate::app::widgets::play_button::PlayButton;
 use crate::history::{Branch, BranchId, Run};
 use crate::scenario::text::EMPTY_NOTE;
-use crate::view::title::of_branch;
+use crate::view::title::branch_label;
 
 /// The playback speeds.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
@@ -35,39 +35,21 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let run = session.run();
     let is_over = page.is_at_rest() && page.prepared().is_empty();
     let over = is_over.then_some(t!("nothing is left to happen; propose a value, or restart"));
-    let is_at_start = run.cursor().steps == 0 && run.events().is_empty();
-    let send = |button: IconButton, action| button.sending(dispatch, Action::Time(action));
     let restart = IconButton {
         hint: Some(t!("Start over with the same proposals").into()),
         off: run.is_fresh().then_some(t!("nothing has happened yet")),
         ..IconButton::bare(LuRotateCcw, t!("the run" @ "Restart"))
     };
-    let back = IconButton {
-        hint: Some(t!("Go back one event").into()),
-        off: is_at_start.then_some(t!("this is the beginning")),
-        ..IconButton::bare(LuStepBack, t!("Step back"))
-    };
-    let step = IconButton {
-        hint: Some(t!("Go to the next event").into()),
-        off: over,
-        ..IconButton::bare(LuStepForward, t!("Step"))
-    };
-    let (icon, label, off, action) = if page.time.mode.is_playing() {
-        (LuPause, t!("Pause"), None, TimeAction::Pause)
-    } else {
-        (LuPlay, t!("Play"), over, TimeAction::Play)
-    };
-    let play = IconButton {
+    let [back, step] = step_buttons(run, over, dispatch);
+    let play = PlayButton {
         class: "primary",
-        off,
-        ..IconButton::new(icon, label)
+        off: over,
+        replay: None,
     };
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
-            { send(restart, TimeAction::Restart) }
-            { send(back, TimeAction::StepBack) }
-            { send(play, action) }
-            { send(step, TimeAction::Step) }
+            { restart.sending(dispatch, Action::Time(TimeAction::Restart)) }
+            { back }{ play.draw(page, dispatch) }{ step }
             { scrubber(page, dispatch, painter) }
             // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
@@ -76,6 +58,27 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
         </div>
     }
+}
+
+/// Returns whether no event is before the run's cursor.
+pub fn is_at_start(run: &Run) -> bool {
+    run.cursor().steps == 0 && run.events().is_empty()
+}
+
+/// Draws the buttons that step back and forward by one event. `over` says why no step is left.
+pub fn step_buttons(run: &Run, over: Option<&'static str>, dispatch: &Dispatch) -> [Html; 2] {
+    let back = IconButton {
+        hint: Some(t!("Go back one event").into()),
+        off: is_at_start(run).then_some(t!("this is the beginning")),
+        ..IconButton::bare(LuStepBack, t!("Step back"))
+    };
+    let step = IconButton {
+        hint: Some(t!("Go to the next event").into()),
+        off: over,
+        ..IconButton::bare(LuStepForward, t!("Step"))
+    };
+    [(back, TimeAction::StepBack), (step, TimeAction::Step)]
+        .map(|(button, action)| button.sending(dispatch, Action::Time(action)))
 }
 
 /// Draws the speed, manual delivery and Add note. A low phone has them in its menu instead of the transport bar.
@@ -93,7 +96,12 @@ fn branch_switch(run: &Run, dispatch: &Dispatch) -> Html {
     if run.branches().len() < 2 {
         return html! { <span class="branch-switch" /> };
     }
-    let option = |branch: &Branch| (branch.id().0.to_string().into(), of_branch(branch).into());
+    let option = |branch: &Branch| {
+        (
+            branch.id().0.to_string().into(),
+            branch_label(run, branch).into(),
+        )
+    };
     let options = Vec::from_iter(run.branches().iter().map(option));
     let dispatch = dispatch.clone();
     let onchoose = Callback::from(move |id: String| {

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::markup::on_code;
 use crate::app::browser::dom::{number, object, text};
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::state::program::CodeAction;
 use crate::app::state::{Dispatch, Page};
 use crate::history::{LINK_LIMIT, Run};
@@ -51,10 +51,7 @@ pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
         } else if let Some(stage) = page.unshown_counterexample() {
             <p class="unshown" role="note">
                 <span>{ "The check has found a violation that this run does not show." }</span>
-                <button type="button" class="primary" onclick={on_code(dispatch, CodeAction::Play(stage)).reform(|event| {
-                    focus_soon("dialog[open] > header button");
-                    event
-                })}>{ "Share the counterexample" }</button>
+                <button type="button" class="primary" onclick={on_code(dispatch, CodeAction::Play(stage)).reform(focusing("dialog[open] > header button"))}>{ "Share the counterexample" }</button>
             </p>
         } else if page.editor.problem.is_some() {
             <p class="unshown" role="note">{ "The code has an error. A link has it too, and nothing can be exported until it is fixed." }</p>

@@ -92,13 +92,19 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     // Omit the description of the last step if the list of next actions, or a caption of the run, already gives one.
     let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
     let step = step_line(page, &look).filter(|_| has_caption && page.commentary(run).is_none());
+    // Single steps pass too quickly to be read during playback.
+    let (line, caption) = if page.time.mode.is_playing() && page.explains_play() {
+        (None, run.milestone_caption(&look.names).unwrap_or_default())
+    } else {
+        (line, just_done(run))
+    };
     html! {
         <>
             // The event list has the output too, and leaves the stage little room.
             if page.tab() != Some(Tab::Events) { { output(run) } }
             <div class="status" role="status">{ step }<p {class} data-obstacle={(class == "obstacle").then_some("violation")}>{ look.prose(&text) }</p>{ suggestions(dispatch, advice.moves) }</div>
             if !has_caption {
-                <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&just_done(run)) }</p>
+                <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&caption) }</p>
             }
         </>
     }

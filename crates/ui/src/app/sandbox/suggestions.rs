@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{plain_button, press};
@@ -17,11 +17,7 @@ pub fn suggestions(dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
             }
             _ => ".controls .primary, .bar .primary, .walk .next",
         };
-        let does = press(dispatch, action, None);
-        let onclick = Callback::from(move |event: MouseEvent| {
-            focus_soon(next);
-            does.emit(event);
-        });
+        let onclick = press(dispatch, action, None).reform(focusing(next));
         plain_button(label.into(), onclick)
     };
     moves.into_iter().map(offer).collect()

@@ -6,10 +6,10 @@ use std::rc::Rc;
 use icondata_lu as lu;
 use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlElement, HtmlInputElement, Url, Window};
+use web_sys::{HtmlInputElement, Url, Window};
 use yew::prelude::*;
 
-use crate::app::browser::dom::find;
+use crate::app::browser::focus::focus;
 use crate::app::rich_text::th;
 use crate::app::widgets::buttons::{manual_link, press};
 use crate::app::widgets::icon::{Icon, icon};
@@ -212,9 +212,7 @@ fn use_focus_on_turn(topic: Option<Topic>) {
             (Some(left), None) => format!("[data-topic={}]", left.parts().0),
             _ => return,
         };
-        if let Some(target) = find::<HtmlElement>(&selector) {
-            let _ = target.focus();
-        }
+        focus(&selector);
     });
 }
 

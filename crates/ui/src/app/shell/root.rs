@@ -106,7 +106,7 @@ fn App(props: &AppProps) -> Html {
                 <div class="bottom" onpointerdown={uncover_stage(&snapshot, &dispatch)}>
                     if snapshot.lists_next_actions() {
                         <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
-                    } else if snapshot.will_list_next_actions() { <div class="acts-room" /> }
+                    }
                     // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>

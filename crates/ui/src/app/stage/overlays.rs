@@ -38,12 +38,9 @@ pub(super) fn fields(
     Placement { frame, figures, .. }: Placement,
     dispatch: &Dispatch,
 ) -> Html {
-    let Some(cards) = frame.cards() else {
+    let (Some(cards), true) = (frame.cards(), has_fields(page, run, frame)) else {
         return Html::default();
     };
-    if !has_fields(page, run, frame) {
-        return Html::default();
-    }
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let field = |(id, process): (ProcessId, &Process)| {
         let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;

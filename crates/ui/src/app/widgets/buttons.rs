@@ -6,7 +6,7 @@ use crate::history::RunId;
 use crate::simulation::{Cluster, Command, refusal};
 
 use super::icon::{Icon, icon};
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
 };
@@ -52,13 +52,19 @@ pub fn press(
     action: Action,
     off: Option<&'static str>,
 ) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_: MouseEvent| {
-        dispatch.dispatch(match off {
-            None => action.clone(),
-            // Show the reason as a notice, because only a mouse can reveal the tooltip.
-            Some(why) => Action::Notice(NoticeAction::Explain(why)),
-        });
+    // Show the reason as a notice, because only a mouse can reveal the tooltip.
+    let explain = |why| Action::Notice(NoticeAction::Explain(why));
+    press_all(dispatch, [off.map_or(action, explain)])
+}
+
+/// Returns a click handler that dispatches several actions.
+pub fn press_all(dispatch: &Dispatch, actions: impl Into<Vec<Action>>) -> Callback<MouseEvent> {
+    let (dispatch, actions) = (dispatch.clone(), actions.into());
+    Callback::from(move |_| {
+        actions
+            .iter()
+            .cloned()
+            .for_each(|action| dispatch.dispatch(action))
     })
 }
 
@@ -121,12 +127,9 @@ impl IconButton {
 
 /// Returns a click handler that shows a run, and opens the editor for its notes (captions).
 pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |_| {
-        dispatch.dispatch(Action::History(HistoryAction::ShowRun(run)));
-        dispatch.dispatch(Action::Narrate(NarrateAction::Edit(true)));
-        focus_soon(".add-note");
-    })
+    let show = Action::History(HistoryAction::ShowRun(run));
+    let edit = Action::Narrate(NarrateAction::Edit(true));
+    press_all(dispatch, [show, edit]).reform(focusing(".add-note"))
 }
 
 /// Renders a link to a page of the manual, which opens in a new tab.

@@ -7,3 +7,4 @@ pub mod dialog;
 pub mod drawing;
 pub mod icon;
 pub mod menu;
+pub mod play_button;

@@ -8,6 +8,7 @@ use super::caption::Lookahead;
 use super::experiment_forecast::ExperimentForecast;
 use crate::compare::{Side, Standing, differing};
 use crate::history::{Run, RunId};
+use crate::protocol::Invariant;
 use crate::protocol::{AnyMutation, ProtocolName};
 use crate::scenario::{About, Narration, Scenario};
 use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
@@ -95,6 +96,11 @@ impl Runs for Page {
         invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
     }
 
+    /// The violation of another invariant is only a step on the way to two chosen values.
+    fn has_stopping_violation(run: &Run) -> bool {
+        run.cluster().failure(Invariant::Agreement).is_some()
+    }
+
     fn decided(&self) -> [Option<String>; 2] {
         let session = self.session.borrow();
         let cluster = session.run().cluster();
@@ -172,7 +178,7 @@ impl Lessons for Page {
 impl ManualDelivery for Page {
     const FORECASTS_MANUAL_DELIVERY: bool = false;
 
-    fn will_list_next_actions(&self) -> bool {
+    fn lists_next_actions(&self) -> bool {
         self.is_manual()
     }
 

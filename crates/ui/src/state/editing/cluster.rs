@@ -9,7 +9,7 @@ use crate::simulation::{Command, Refusal, Uneven, refusal};
 
 use crate::state::edition::has_tools;
 use crate::state::runs::undo_step::SavedState;
-use crate::state::{ClusterAction, Editing, Mode, NoticeAction, Page, Tool};
+use crate::state::{ClusterAction, Editing, Mode, NoticeAction, Page};
 
 /// Returns the command for a crash that keeps the disk.
 pub(in crate::state) fn crash(process: ProcessId) -> Command {
@@ -97,8 +97,7 @@ impl Page {
         if self.has_card() {
             self.stage.selected = None;
         }
-        self.stage.tool = Tool::Drag;
-        self.stage.picked.clear();
+        self.end_tool();
         // Before anything has happened, a proposal or a cancellation edits the scenario's script instead. Each of these
         // calls returns `true` if it has dealt with the command.
         let (is_manual, left) = (self.is_manual(), self.session.borrow().run().id());

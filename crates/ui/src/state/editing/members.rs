@@ -154,8 +154,7 @@ impl Page {
     /// Adds a process, in place of the server `replaces` if that is given. Processes that the user has not moved make
     /// room for it.
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
-        (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
-        self.stage.picked.clear();
+        self.set_tool(Tool::Drag);
         let frame = Frame::UNMEASURED.canvas(&self.scenario().setup.processes);
         let free = free_place(frame, roles, &self.places());
         let kept = match place {

@@ -47,7 +47,12 @@ impl Page {
     }
 
     pub(in crate::state) fn set_tool(&mut self, tool: Tool) {
+        self.end_tool();
         (self.stage.tool, self.stage.selected) = (tool, None);
+    }
+
+    pub(in crate::state) fn end_tool(&mut self) {
+        self.stage.tool = Tool::Drag;
         self.stage.picked.clear();
     }
 

@@ -6,14 +6,13 @@
 
 use crate::base::t;
 use crate::history::Run;
-use crate::protocol::Invariant;
 use crate::simulation::Millis;
 use crate::view::ticks;
 
 use crate::state::editing::chaos::{inject, violation};
 use crate::state::lessons::quiz::has_reached;
 use crate::state::runs::capacity::{is_full, room};
-use crate::state::{Lessons, Mode, Page, TimeAction};
+use crate::state::{Lessons, Mode, Page, Runs, TimeAction};
 
 /// Playback pauses whenever the run's events reach a multiple of this number, to warn the user that every event stays
 /// in memory for seeking.
@@ -192,12 +191,10 @@ impl Page {
         self.is_sandbox() && self.embed.is_none()
     }
 
-    /// Returns whether two values are chosen in the sandbox. Playback stops when that happens, unless it is heading for
-    /// a note.
+    /// Returns whether two values are chosen in the sandbox, or a program has failed. Playback stops when that happens,
+    /// unless it is heading for a note.
     fn has_conflict(&self, run: &Run) -> bool {
-        self.explains_play()
-            && self.notes.next_stop.is_none()
-            && run.cluster().failure(Invariant::Agreement).is_some()
+        self.explains_play() && self.notes.next_stop.is_none() && Self::has_stopping_violation(run)
     }
 
     /// Returns the displayed time, or an earlier one at which playback must stop.

@@ -257,12 +257,8 @@ impl ManualDelivery for Page {
     }
 
     /// The code takes up room, so a counterexample that still fails has no list.
-    fn will_list_next_actions(&self) -> bool {
-        self.is_manual() && (!self.shows_counterexample() || self.is_fixed())
-    }
-
     fn lists_next_actions(&self) -> bool {
-        self.will_list_next_actions() && !self.is_scripted()
+        self.is_manual() && (!self.shows_counterexample() || self.is_fixed()) && !self.is_scripted()
     }
 
     fn end_manual_delivery(&mut self) {

@@ -45,7 +45,7 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
 #[derive(Clone)]
 pub struct DrawnNetwork {
     pub links: Rc<Element>,
-    /// The straight line between the sides of a partition, and the strip that it runs in.
+    /// The line between the sides of a partition, and the strip that it runs in if it is straight.
     pub divider: Rc<Element>,
     pub wall: Option<Wall>,
     /// The signs of a partition, which are painted over the processes.
@@ -79,10 +79,10 @@ impl Network {
         let figure = |id: ProcessId| self.figures[usize::from(id.0)];
         let split = Split::among(cluster, &self.ids, figure, frame);
         let links = self.links(setup, &|from, to| cluster.is_cut(from, to), &split);
-        let signs = partition::signs(&split, &self.figures, frame);
+        let (divider, signs) = partition::draw(&split, &self.figures, frame);
         DrawnNetwork {
             links: links.into(),
-            divider: partition::divider(&split).into(),
+            divider: divider.into(),
             wall: split.wall,
             signs: Element::default()
                 .with_all(signs.iter().map(Sign::draw))

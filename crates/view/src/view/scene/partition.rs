@@ -1,12 +1,14 @@
-//! Draws a partition. Its sign is a pair of scissors: on a straight divider if one separates the sides, and otherwise
+//! Draws a partition. Its sign is a pair of scissors: on a divider if one separates the sides, and otherwise
 //! on each process, with the number of its side.
 //!
 //! The `w` and `h` of an [`Area`] are half sizes.
 
+use crate::base::ProcessId;
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, length, within};
+use crate::view::network::divider::Divider;
 use crate::view::wall::{Split, Wall};
 
 use super::text::line;
@@ -30,20 +32,46 @@ pub struct Sign {
     side: Option<usize>,
 }
 
-/// Draws the divider, if there is one.
-pub fn divider(split: &Split) -> Element {
-    let path = |Wall { start, end, .. }| Element::path(&["wall"], &format!("M{start}L{end}"));
-    Element::default().with_all(split.wall.map(path))
+/// Draws the divider, if there is one, and places the signs. A network without a partition has neither.
+pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> (Element, Vec<Sign>) {
+    let extent = |figure: (Point, Shape)| {
+        let (area, caption) = (Area::around(figure), frame.text_below(figure));
+        caption.map_or(area, |caption| area.with(&caption))
+    };
+    let areas = |side: &[ProcessId]| {
+        Vec::from_iter(side.iter().map(|id| extent(figures[usize::from(id.0)])))
+    };
+    let size = Point {
+        x: frame.width,
+        y: frame.height,
+    };
+    let divider = match (split.wall, &split.sides[..]) {
+        (_, [] | [_]) => return Default::default(),
+        (Some(wall), _) => Some((format!("M{}L{}", wall.start, wall.end), places_on(wall))),
+        (None, [one, other]) => Divider::between(&areas(one), &areas(other), size)
+            .map(|divider| (divider.path(), divider.sign_places())),
+        _ => None,
+    };
+    let Some((path, places)) = divider else {
+        return (Element::default(), numbered(split, figures, frame));
+    };
+    let half = HALF_HEIGHT * DIVIDER_SCALE;
+    let is_free = |area: &Area| {
+        let mut taken = figures.iter().copied().map(extent);
+        area.is_inside((size.x, size.y)) && taken.all(|other| area.covers(&other) == 0.0)
+    };
+    let mut areas = places.into_iter().map(|at| Area {
+        at,
+        w: half,
+        h: half,
+    });
+    let sign = areas.find(is_free).map(|area| Sign { area, side: None });
+    let line = Element::path(&["wall"], &path);
+    (Element::default().with(line), Vec::from_iter(sign))
 }
 
-/// Places the signs. A network without a partition has none.
-pub fn signs(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sign> {
-    if split.sides.len() < 2 {
-        return Vec::new();
-    }
-    if let Some(wall) = split.wall {
-        return Vec::from_iter(on_divider(wall, figures, frame));
-    }
+/// Returns a sign for each process, with the number of its side.
+fn numbered(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sign> {
     let mut signs = Vec::new();
     for (side, members) in (1..).zip(&split.sides) {
         signs.extend(members.iter().map(|id| Sign {
@@ -54,29 +82,13 @@ pub fn signs(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sig
     signs
 }
 
-/// Returns the sign on the divider, as near to an end as it can be without covering a process.
-fn on_divider(
-    Wall { start, end, .. }: Wall,
-    figures: &[(Point, Shape)],
-    frame: Frame,
-) -> Option<Sign> {
+/// Returns the points on a straight divider at which its sign may stand, from its ends inward.
+fn places_on(Wall { start, end, .. }: Wall) -> Vec<Point> {
     let half = HALF_HEIGHT * DIVIDER_SCALE;
     let long = length(end.x - start.x, end.y - start.y);
     let distances = (0..40).map(|step| (half + STEP * f64::from(step + 1)) / long);
     let shares = distances.flat_map(|share| [1.0 - share, share]);
-    let mut areas = shares.map(|share| Area {
-        at: Way { start, end }.at(share),
-        w: half,
-        h: half,
-    });
-    let is_free = |area: &Area| {
-        let captions = figures
-            .iter()
-            .filter_map(|&figure| frame.text_below(figure));
-        let mut taken = figures.iter().copied().map(Area::around).chain(captions);
-        area.is_inside((frame.width, frame.height)) && taken.all(|other| area.covers(&other) == 0.0)
-    };
-    areas.find(is_free).map(|area| Sign { area, side: None })
+    shares.map(|share| Way { start, end }.at(share)).collect()
 }
 
 /// Returns the area of the sign on a process: on an edge of a card, or else above the shape, clear of captions.

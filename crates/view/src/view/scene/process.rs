@@ -117,7 +117,7 @@ fn crown(figure: &Figure, card: Option<ServerCard>) -> Option<Element> {
             y: top - 2.0,
         },
     };
-    let draw = || Element::path(&["crown"], CROWN).placed(at, 0.7);
+    let draw = || Element::path(&["crown"], CROWN).placed(at, 0.85);
     figure.node.has(Badge::Leader).then(draw)
 }
 

@@ -2,7 +2,7 @@
 //! broken or replaced with a safe variant.
 
 use crate::base::t;
-use crate::history::{Branch, Session};
+use crate::history::{Branch, Run, Session};
 use crate::scenario::Scenario;
 use crate::simulation::Setup;
 use crate::view::description::Described;
@@ -11,6 +11,19 @@ use crate::view::description::Described;
 pub fn of_branch(branch: &Branch) -> String {
     let number = || t!("Branch {number}", number = branch.id().0 + 1);
     branch.name().map_or_else(number, String::from)
+}
+
+/// Returns a branch's name. An unnamed branch also has the command that opened it, which tells it from the others.
+#[doc(hidden)]
+pub fn branch_label<P: Described + 'static>(run: &Run<P>, branch: &Branch) -> String {
+    let label = of_branch(branch);
+    match branch.opening_command() {
+        Some(command) if branch.name().is_none() => {
+            let text = P::names(&run.scenario().setup, run.cluster()).command(command);
+            t!("{label}: {text}")
+        }
+        _ => label,
+    }
 }
 
 /// Returns a scenario's title in the reader's language, or a default if it has none.

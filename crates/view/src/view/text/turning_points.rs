@@ -2,9 +2,9 @@
 //! of a run. The caption depends only on the events before the cursor.
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, Vote, tp};
-use crate::history::{Events, Run};
+use crate::history::{Events, Run, is_fault};
 use crate::protocol::{Invariant, Unfinished};
-use crate::simulation::{Cluster, Envelope, Fact, LossReason, Millis, Names};
+use crate::simulation::{Cluster, Envelope, Fact, Millis, Names};
 use crate::view::events::sentence;
 use crate::view::gist::Adoption;
 use crate::view::protocols::turns::{Turn, turn};
@@ -54,17 +54,7 @@ fn rank(names: &Names, events: &Events, index: usize) -> Option<Rank> {
         }
         Fact::Reconfigured { .. } => return Some(Rank::Choice),
         Fact::BacksOff { .. } => return Some(Rank::Rejection),
-        Fact::Crashed { .. }
-        | Fact::Restarted { .. }
-        | Fact::ClockChanged { .. }
-        | Fact::Cut { .. }
-        | Fact::Healed { .. }
-        | Fact::Partitioned { .. }
-        | Fact::Duplicated { by_hand: true, .. }
-        | Fact::Lost {
-            why: LossReason::ByHand,
-            ..
-        } => return Some(Rank::Fault),
+        fact if is_fault(fact) => return Some(Rank::Fault),
         _ => return None,
     };
     let this = turn(names, process, step)?;

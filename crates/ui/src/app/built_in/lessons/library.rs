@@ -2,10 +2,10 @@
 //! scenario's JSON.
 
 use icondata_lu as lu;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
+use crate::app::browser::focus::focus;
 use crate::app::rich_text::th;
 use crate::app::widgets::buttons::{edit_notes, plain_button, press};
 use crate::base::i18n::translate;
@@ -15,7 +15,7 @@ use crate::scenario::text::example;
 use crate::scenario::{Authoring, COURSE, GROUPS, IDS, Scenario, built_in};
 
 use super::scenario_list::ScenarioList;
-use crate::app::browser::dom::{find, on_typed};
+use crate::app::browser::dom::on_typed;
 use crate::app::browser::storage::{self, LAST_PROGRAM, tab_storage};
 use crate::app::built_in::session::storage::recovered_sessions;
 use crate::app::built_in::sharing::{file_of_run, to_json};
@@ -250,9 +250,7 @@ fn Editor(props: &LibraryProps) -> Html {
                 ))),
                 Err(error) => {
                     wrong.set(error.to_string());
-                    if let Some(area) = find::<HtmlElement>(".own textarea") {
-                        let _ = area.focus();
-                    }
+                    focus(".own textarea");
                 }
             }
         })
@@ -283,9 +281,7 @@ fn RecoveredSessions() -> Html {
             storage::delete(&gone);
             names.set(recovered_sessions());
             // The clicked button disappears, so move the focus.
-            if let Some(own) = find::<HtmlElement>(".own button") {
-                let _ = own.focus();
-            }
+            focus(".own button");
         });
         html! {
             <div key={name.clone()} class="actions">

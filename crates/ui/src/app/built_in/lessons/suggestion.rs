@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
+use crate::app::browser::focus::{focus_next_button, focus_soon, focusing_stage};
 use crate::app::state::{
     Action, Dispatch, LessonAction, OpenAction, Page, Screen, ScreenAction, Suggestion, Tab,
     ViewAction,
@@ -15,10 +15,8 @@ use crate::scenario::built_in;
 pub fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let Some(suggestion) = Suggestion::of(page.lesson()?) else {
         page.guide()?.check.as_ref()?;
-        let onclick = press(dispatch, Action::Lesson(LessonAction::Try), None).reform(|event| {
-            focus_stage();
-            event
-        });
+        let onclick =
+            press(dispatch, Action::Lesson(LessonAction::Try), None).reform(focusing_stage);
         let label = if page.is_experiment() {
             t!("Start over")
         } else {

@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
+use crate::app::widgets::buttons::press_all;
 use crate::base::{t, tp};
 use crate::history::Run;
 use crate::view::conflict::conflict;
@@ -24,14 +25,7 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         tp!("{value} from ballot {ballot}")
     });
     let offer = |label: &'static str, class: Option<&'static str>, actions: Vec<Action>| {
-        let dispatch = dispatch.clone();
-        let onclick = move |_| {
-            // The card is about to disappear.
-            focus_soon(".controls .primary");
-            for action in &actions {
-                dispatch.dispatch(action.clone());
-            }
-        };
+        let onclick = press_all(dispatch, actions).reform(focusing(".controls .primary"));
         html! { <button type="button" {class} {onclick}>{ label }</button> }
     };
     let visit = conflict.cause.as_ref().map(|cause| {

@@ -39,27 +39,14 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let cluster = run.cluster();
     let look = Look::new(&run.scenario().setup, cluster).shortened(MAX_VALUE_CHARS);
     let is_log = run.scenario().setup.protocol.has_log();
-    let Advice {
-        obstacle,
-        why,
-        moves,
-    } = page.advice();
-    let obstacle = obstacle.map(|obstacle| obstacle_line(page, run, obstacle));
+    let advice = page.advice();
+    let obstacle = advice.obstacle.map(|it| obstacle_line(page, run, it));
     let conflicts = match is_log {
         true => Vec::new(),
         false => conflicts(cluster, &look),
     };
     let step = step_line(page, &look);
-    let line = match cluster.chosen() {
-        _ if step.is_some() && !page.is_at_rest() => Html::default(),
-        None if !why.is_empty() => {
-            html! { <p class="open">{ look.prose(&t!("Nothing is chosen yet. {why}")) }</p> }
-        }
-        None if obstacle.is_some() => Html::default(),
-        _ if is_log => log_progress(page, run, &look, obstacle.is_some()),
-        None => html! { <p class="open">{ t!("Nothing is chosen yet.") }</p> },
-        Some(vote) => chosen_line(cluster, &look, vote, !conflicts.is_empty()),
-    };
+    let line = (step.is_none() || page.is_at_rest()).then(|| outcome(page, run, &look, &advice));
     let mut conflicts = conflicts.into_iter().peekable();
     let broken = match conflicts.peek() {
         Some(_) => Some(html! { <p class="obstacle">{ for conflicts }</p> }),
@@ -77,7 +64,21 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     };
     // In a lesson this is not a live region, because screen readers announce the lesson's captions instead.
     let role = (page.screen != Screen::Lesson).then_some("status");
-    html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(dispatch, moves) }</div> }
+    html! { <div class="status" {role}>{ step }{ line }{ for broken }{ for obstacle }{ suggestions(dispatch, advice.moves) }</div> }
+}
+
+/// Says what is chosen so far, unless an obstacle says enough.
+fn outcome(page: &Page, run: &Run, look: &Look, advice: &Advice) -> Html {
+    let (is_blocked, is_log) = (advice.obstacle.is_some(), run.scenario().setup.protocol.has_log());
+    match run.cluster().chosen() {
+        None if advice.why.is_empty() && is_blocked => Html::default(),
+        None if !advice.why.is_empty() || !is_log => {
+            let why = html! { <span class="detail">{ look.prose(&advice.why) }</span> };
+            html! { <p class="open">{ th!("Nothing is chosen yet. {why}") }</p> }
+        }
+        Some(vote) if !is_log => chosen_line(run.cluster(), look, vote),
+        _ => log_progress(page, run, look, is_blocked),
+    }
 }
 
 /// Draws the sign for the first violated invariant, if there is one.
@@ -118,24 +119,10 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             .take()
             .unwrap_or_else(|| html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> }),
     };
-    let outcome = match cluster.chosen() {
-        _ if cluster.failure(Invariant::Agreement).is_some() => Html::default(),
-        None if obstacle.is_some() => Html::default(),
-        _ if setup.protocol.has_log() && advice.why.is_empty() => {
-            log_progress(page, run, &look, obstacle.is_some())
-        }
-        // The caption has named the voters.
-        Some(vote) => {
-            let value = look.names.value(vote.value);
-            let chosen = html! { <strong>{ look.phrase(&tp!("{value} is chosen")) }</strong> };
-            let learners = who_has_learned(cluster, &look, vote.value);
-            chosen_sign(th!("{sentence}.", sentence = chosen), learners)
-        }
-        None => {
-            let why = html! { <span class="detail">{ look.prose(&advice.why) }</span> };
-            html! { <p class="open">{ th!("Nothing is chosen yet. {why}") }</p> }
-        }
-    };
+    // The row has room for only one statement.
+    let is_replaced = cluster.failure(Invariant::Agreement).is_some()
+        || obstacle.is_some() && cluster.chosen().is_none();
+    let outcome = (!is_replaced).then(|| outcome(page, run, &look, &advice));
     // Once Paxos has worked, point to the way to break it.
     if advice.moves.is_empty()
         && cluster.chosen().is_some()
@@ -235,9 +222,8 @@ fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     html! { if !progress.is_empty() { <p class="open">{ progress }</p> } }
 }
 
-/// Says which value is chosen and who voted for it. Unless another value is chosen too (`has_conflict`), also says who
-/// has learned it.
-fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -> Html {
+/// Says which value is chosen and who voted for it. Unless another value is chosen too, also says who has learned it.
+fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote) -> Html {
     let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
     let count = tally.map_or(0, |tally| usize::from(tally.voted_by.len()));
     let who = tally.map_or_else(Phrase::default, |tally| match count {
@@ -264,14 +250,8 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
         None => th!("{label}: {text}.", label = chosen, text = votes),
     };
     // Leave out the learners if a conflict needs the room.
-    let next = match has_conflict {
-        true => Html::default(),
-        false => who_has_learned(cluster, look, vote.value),
-    };
-    chosen_sign(text, next)
-}
-
-fn chosen_sign(text: Html, next: Html) -> Html {
+    let is_safe = cluster.failure(Invariant::Agreement).is_none();
+    let next = is_safe.then(|| who_has_learned(cluster, look, vote.value));
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>

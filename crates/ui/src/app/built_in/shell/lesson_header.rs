@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_stage;
+use crate::app::browser::focus::focusing_stage;
 use crate::app::built_in::lessons::library::{lessons_button, shown_title};
 use crate::app::built_in::navigation::brand;
 use crate::app::embed::author;
@@ -27,11 +27,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
         Action::Screen(ScreenAction::Enter(Screen::Build)),
         None,
     )
-    .reform(|event| {
-        // The clicked button disappears, so move the focus.
-        focus_stage();
-        event
-    });
+    .reform(focusing_stage);
     let leave = IconButton {
         class: "leave",
         ..IconButton::new(icondata_lu::LuSquarePen, t!("Open in sandbox"))
