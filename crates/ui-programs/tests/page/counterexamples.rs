@@ -490,3 +490,25 @@ fn the_note_of_an_exception_is_one_sentence() {
     let note = caption(&user, "The violation");
     assert!(note.ends_with("Error: no."), "{note}");
 }
+
+#[test]
+fn playback_stops_at_a_violation_and_the_caption_names_it() {
+    let mut user = with_code(
+        "function propose(value) { send(learners, 'Learn', value); send(acceptors, 'Echo', 9); }
+         function receiveLearn(value) { learn(value); }
+         function receiveEcho(left) { if (left > 0) send(sender, 'Echo', left - 1); }",
+    );
+    user.play();
+    assert_eq!(user.violation(), Some("agreement"));
+    let stopped = user.time();
+    let caption = {
+        let run = user.run();
+        run.milestone_caption(&Active::names(&run.scenario().setup, run.cluster()))
+    };
+    assert!(
+        caption.as_ref().unwrap().contains("receiveLearn"),
+        "{caption:?}"
+    );
+    user.play();
+    assert!(user.time() > stopped);
+}

@@ -1,11 +1,13 @@
 //! The dock's tools, the button on a proposer, and the panel.
 
 use paxos_scenario::scenario::Place;
-use paxos_sim::simulation::Roles;
+use paxos_sim::protocol::{Invariant, Mutation};
+use paxos_sim::simulation::{Millis, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, Mode, OpenAction, Screen, ScreenAction, StageItem, Tab, TimeAction,
     Tool, ViewAction,
 };
+use paxos_view::view::title::branch_label;
 
 use crate::user::User;
 
@@ -102,6 +104,13 @@ fn drop_takes_one_message_and_undo_returns_it() {
     assert_eq!(in_flight(&user), 5);
     user.undo();
     assert_eq!(in_flight(&user), 6);
+    user.redo();
+    user.edit(ClusterAction::SetMutation(
+        Mutation::OwnValueAlways.into(),
+        true,
+    ));
+    user.act(Action::Time(TimeAction::RunTo(Millis(1))));
+    assert_eq!(in_flight(&user), 5, "a new rule repeats the drop");
 }
 
 #[test]
@@ -125,4 +134,43 @@ fn a_lesson_starts_without_the_sandboxs_panel() {
     assert_eq!(user.page.tab(), None);
     user.act(Action::Screen(ScreenAction::Enter(Screen::Build)));
     assert_eq!(user.page.tab(), Some(Tab::Rules));
+}
+
+#[test]
+fn a_branch_is_labeled_with_the_action_that_opened_it() {
+    let mut user = duel();
+    user.play();
+    user.act(Action::Time(TimeAction::Seek(Millis(10))));
+    user.crash("B");
+    user.crash("C");
+    let run = user.run();
+    let labels = run
+        .branches()
+        .iter()
+        .map(|branch| branch_label(&run, branch));
+    assert!(labels.eq(["Branch 1", "Branch 2: crash B"]));
+}
+
+#[test]
+fn the_suggestions_lead_to_two_chosen_values() {
+    let suggestion = |user: &User| {
+        user.page
+            .next_toward_conflict(&user.run(), &user.page.advice())
+    };
+    let label = |user: &User| suggestion(user).map(|(label, _)| label);
+    let mut user = duel();
+    user.act(Action::View(ViewAction::Draft(user.id("Q"), String::new())));
+    assert_eq!(label(&user), None);
+    user.play();
+    assert_eq!(label(&user).unwrap(), "Add a bug");
+    user.edit(ClusterAction::SetMutation(
+        Mutation::OwnValueAlways.into(),
+        true,
+    ));
+    user.act(Action::Time(TimeAction::RunTo(Millis(1_000))));
+    assert_eq!(label(&user).unwrap(), "Find a failing run");
+    user.propose("Q", "World");
+    user.act(suggestion(&user).unwrap().1);
+    assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
+    assert_eq!(label(&user), None);
 }

@@ -379,7 +379,6 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
                 enter_card();
                 Action::View(ViewAction::Select(Some(StageItem::Process(id))))
             }
-            "Escape" => Action::View(ViewAction::Select(None)),
             key => {
                 let is = |what: fn(&Process) -> bool| positions.is(id, what);
                 let Some(action) = act(key, id, is(|process| process.up), is(Process::may_retry))

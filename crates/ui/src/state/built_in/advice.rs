@@ -4,8 +4,11 @@ use std::sync::Arc;
 
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
+use crate::history::Run;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
-use crate::state::{Action, Advice, ClusterAction, Editing, Page, TimeAction};
+use crate::state::{
+    Action, Advice, ClusterAction, Editing, Mark, Page, Runs, Tab, TimeAction, ViewAction,
+};
 use crate::view::log_status::stranded;
 use crate::view::turning_points::proposers_with_quorum;
 
@@ -36,6 +39,43 @@ fn have_learners_missed_the_value(cluster: &Cluster) -> bool {
 }
 
 impl Page {
+    /// Returns the button for the next step toward two chosen values: add a bug, find a schedule that triggers it, or
+    /// skip to where this run does.
+    pub fn next_toward_conflict(&self, run: &Run, advice: &Advice) -> Option<(String, Action)> {
+        let (setup, cluster) = (&run.scenario().setup, run.cluster());
+        // The status of a log needs the room of a second button.
+        let room = if setup.protocol.has_log() { 1 } else { 2 };
+        if advice.moves.len() >= room
+            || self.challenge.is_some()
+            || Self::has_stopping_violation(run)
+        {
+            return None;
+        }
+        let show = |label: &str, tab| Some((label.into(), Action::View(ViewAction::ShowTab(tab))));
+        if setup.rules().is_empty() {
+            if cluster.chosen().is_none() || setup.possible_rules().is_empty() {
+                return None;
+            }
+            return show(t!("Add a bug"), Tab::Rules);
+        }
+        let forecast = self.forecast();
+        match forecast
+            .marks
+            .iter()
+            .find(|(mark, _)| *mark == Mark::Conflict)
+        {
+            _ if self.shows_notes() => None,
+            Some(&(_, at)) => Some((
+                t!("Skip to the failure").into(),
+                Action::Time(TimeAction::RunTo(at)),
+            )),
+            None if cluster.chosen().is_some() && Self::violation(run).is_none() => {
+                show(t!("Find a failing run"), Tab::Check)
+            }
+            None => None,
+        }
+    }
+
     /// Completes `advice` with what blocks a decision, and with the actions that would unblock it.
     pub(super) fn explain_obstacles(
         &self,

@@ -82,8 +82,10 @@ impl Page {
         let mut scenario = self.repeated();
         let given: Vec<Command> = {
             let session = self.session.borrow();
-            let commands = session.run().commands();
-            commands.map(|(_, command)| command.clone()).collect()
+            let run = session.run();
+            let repeated =
+                |(_, command): (_, &Command)| run.with_message_by_ordinal(command.clone());
+            run.commands().map(repeated).collect()
         };
         // Of the user's commands, keep only those that matter to a check.
         scenario
@@ -225,8 +227,8 @@ impl Page {
 
     /// Returns the shown run's scenario with the user's commands merged into its script.
     ///
-    /// Commands on a single message are left out, because another run has different messages. So are script entries
-    /// that the user has canceled. All processes keep their ids, even those that never joined. Processes that the user
+    /// A command on a message applies to the message with the same kind, route and ordinal. Manual deliveries are left
+    /// out, and so are script entries that the user has canceled. All processes keep their ids, even those that never joined. Processes that the user
     /// added take part from the start.
     fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
@@ -241,10 +243,12 @@ impl Page {
             })
             .collect();
         scenario.keep_entries(&mut |index, _| !dropped.contains(&(index as u32)));
-        let asked = run.commands().filter(|(_, command)| {
-            command.message().is_none() && !matches!(command, Command::Cancel { .. })
-        });
-        for (at, command) in asked {
+        let is_manual = scenario.setup.network.hand;
+        for (at, command) in run.commands() {
+            if is_manual && command.message().is_some() || matches!(command, Command::Cancel { .. })
+            {
+                continue;
+            }
             if let Command::Join { process } = command {
                 scenario.setup.late.remove(*process);
                 scenario.keep_entries(&mut |_, scripted| scripted != command);
@@ -254,7 +258,7 @@ impl Page {
             let script = &scenario.script;
             // The user's command goes after any script entries with the same time.
             let after = script.partition_point(|&(other, _)| other <= at.time);
-            scenario.insert_entry(after, at.time, command.clone());
+            scenario.insert_entry(after, at.time, run.with_message_by_ordinal(command.clone()));
         }
         scenario
     }

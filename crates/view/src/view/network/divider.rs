@@ -9,7 +9,7 @@ use crate::view::geometry::Point;
 /// The least distance between two bands, which a bend needs.
 const MIN_BEND: f64 = 24.0;
 /// The least gap between the sides within a band.
-const MIN_GAP: f64 = 5.0;
+const MIN_GAP: f64 = 3.0;
 /// The distance that the divider keeps from a process or the stage's edge, where it has the choice.
 const MARGIN: f64 = 14.0;
 

@@ -16,7 +16,7 @@ use crate::view::title::changed_rules;
 use super::conflict::conflict_card;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
-use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, Tab, ViewAction};
+use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
 
 /// The maximum number of characters of a value that the status line shows.
@@ -69,7 +69,10 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Says what is chosen so far, unless an obstacle says enough.
 fn outcome(page: &Page, run: &Run, look: &Look, advice: &Advice) -> Html {
-    let (is_blocked, is_log) = (advice.obstacle.is_some(), run.scenario().setup.protocol.has_log());
+    let (is_blocked, is_log) = (
+        advice.obstacle.is_some(),
+        run.scenario().setup.protocol.has_log(),
+    );
     match run.cluster().chosen() {
         None if advice.why.is_empty() && is_blocked => Html::default(),
         None if !advice.why.is_empty() || !is_log => {
@@ -123,18 +126,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_replaced = cluster.failure(Invariant::Agreement).is_some()
         || obstacle.is_some() && cluster.chosen().is_none();
     let outcome = (!is_replaced).then(|| outcome(page, run, &look, &advice));
-    // Once Paxos has worked, point to the way to break it.
-    if advice.moves.is_empty()
-        && cluster.chosen().is_some()
-        && page.challenge.is_none()
-        && setup.rules().is_empty()
-        && !setup.possible_rules().is_empty()
-    {
-        advice.moves.push((
-            t!("Add a bug").into(),
-            Action::View(ViewAction::ShowTab(Tab::Rules)),
-        ));
-    }
+    advice.moves.extend(page.next_toward_conflict(run, &advice));
     // During playback, screen readers get the page's announcements of important events instead.
     let live = if page.time.mode.is_playing() {
         "off"

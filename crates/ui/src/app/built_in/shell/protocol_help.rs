@@ -51,11 +51,7 @@ fn single_decree() -> Html {
                 { message("promise", "Promise(n)", t!("Phase 1 reply: yes, and here is my last vote.")) }
                 { message("accept", "Accept(n, v)", t!("Phase 2 request: will you vote for v? The value v comes from the highest vote reported in phase 1. If no vote was reported, it is the proposer’s own value.")) }
                 { message("accepted", "Accepted(n, v)", t!("Phase 2 reply: I voted for v.")) }
-                <dt>
-                    <svg class="sign" viewBox="-10 -10 20 20" aria-hidden="true"><polygon points="-9,0 -5,-7 5,-7 9,0 5,7 -5,7" /></svg>
-                    <span translate="no" class="ballot">{ "Nack(n, m)" }</span>
-                </dt>
-                <dd>{ t!("No: I have promised a higher ballot, m.") }</dd>
+                { message("nack", "Nack(n, m)", t!("No: I have promised a higher ballot, m.")) }
             </dl>
             <p>{ t!("Round markers are phase 1 and square markers are phase 2. Hollow markers are requests and filled markers are replies. The color is the ballot’s, and the arrowhead points to the receiver.") }</p>
         </>
