@@ -45,6 +45,8 @@ addEventListener('beforeunload', leave);
     const touched = new AbortController();
     for (const name of ['pointermove', 'pointerdown', 'keydown', 'focusin', 'click', 'dragenter', 'paste', 'drop'])
       addEventListener(name, () => then(touched.abort()), { capture: true, passive: true, signal: touched.signal });
+    // A link to a run differs from this page only in its fragment, so the browser does not load it.
+    addEventListener('hashchange', () => location.reload(), { signal: touched.signal });
     if (root.dataset.door) then();
     given = early(root);
   });

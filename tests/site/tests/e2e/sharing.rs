@@ -347,3 +347,18 @@ fn run_too_long_for_a_link_is_offered_as_a_file() {
         page.press_key(key::ESCAPE).await;
     });
 }
+
+#[test]
+fn a_link_opens_from_the_untouched_front_page() {
+    browser_test(async |page| {
+        page.open("?scenario=hello").await;
+        let link = share(&page).await;
+        page.clear_storage().await;
+        page.open_front_page().await;
+        page.eval::<()>(&format!("location.href = {link:?}; return null"))
+            .await;
+        let is_shown = "return document.querySelector('#front').hidden";
+        page.wait_until("the run is shown", async |page| page.eval(is_shown).await)
+            .await;
+    });
+}

@@ -6,7 +6,7 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement, HtmlInputElement, MouseEvent};
 
-use super::dom::find;
+use super::dom::{find, root};
 
 /// Focuses the first element that matches the selector. Returns `None` if there is none.
 pub fn focus(selector: &str) -> Option<()> {
@@ -54,6 +54,31 @@ pub fn focusing(selector: &'static str) -> impl Fn(MouseEvent) -> MouseEvent {
 pub fn focusing_stage(event: MouseEvent) -> MouseEvent {
     focus_stage();
     event
+}
+
+fn all(selector: &str) -> Vec<HtmlElement> {
+    let all = root().and_then(|root| root.query_selector_all(selector).ok());
+    let nth = |index| Some(all.as_ref()?.item(index)?.unchecked_into());
+    (0..).map_while(nth).collect()
+}
+
+/// Returns the index of the focused element among those that match the selector.
+pub fn focused_among(selector: &str) -> Option<usize> {
+    let has_focus = |element: &HtmlElement| element.matches(":focus") == Ok(true);
+    all(selector).iter().position(has_focus)
+}
+
+/// Focuses the matching element with this index, or else the last one.
+pub fn focus_nth(selector: &str, index: usize) {
+    let all = all(selector);
+    let _ = all.get(index).or(all.last()).map(HtmlElement::focus);
+}
+
+/// Focuses the next matching element, or the previous one.
+pub fn focus_neighbor(selector: &str, is_forward: bool) {
+    let count = all(selector).len();
+    let next = |here| (here + if is_forward { 1 } else { count - 1 }) % count;
+    focus_nth(selector, focused_among(selector).map_or(0, next));
 }
 
 thread_local! {

@@ -39,10 +39,9 @@ pub fn toggle_tool(page: &Page, tool: Tool) -> Action {
     Action::View(ViewAction::SetTool(next))
 }
 
-/// Focuses the first target of a tool that the keyboard has picked.
-pub fn focus_first_target() {
-    focus_soon(".stage.targets-processes .process, .stage.targets-messages .flight[tabindex]");
-}
+/// The selector of the active tool's targets, and of its prompt's buttons.
+pub const TARGETS: &str =
+    ".targets-processes .process, .targets-messages .flight[tabindex], .prompt button";
 
 fn faults(page: &Page, dispatch: &Dispatch) -> Html {
     let tool = |tool, icon, label: &'static str, hint: &'static str| {
@@ -54,7 +53,7 @@ fn faults(page: &Page, dispatch: &Dispatch) -> Html {
         let onclick = press(dispatch, toggle_tool(page, tool), None).reform(|event: MouseEvent| {
             // A click with `detail` 0 comes from a key.
             if event.detail() == 0 {
-                focus_first_target();
+                focus_soon(TARGETS);
             }
             event
         });

@@ -128,7 +128,13 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
     let open = page.tab().map(tab_of);
     let draw = |(index, &tab): (usize, &Tab)| {
         let is_open = open == Some(tab);
-        let toggle = panel_toggle(tab, is_open);
+        let onclick = {
+            let dispatch = dispatch.clone();
+            // The arrow keys have already opened the tab, so Enter, whose click has `detail` 0, must not close it.
+            move |event: MouseEvent| {
+                dispatch.dispatch(panel_toggle(tab, is_open && event.detail() > 0))
+            }
+        };
         let (tabs, send) = (offered.clone(), dispatch.clone());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
@@ -149,7 +155,7 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
             <button key={tab.name()} type="button" role="tab" id={format!("tab-{}", tab.name())} aria-controls="tab-panel"
                 aria-label={(tab == Tab::Check).then(|| t!("opens English" @ "Check every schedule"))}
                 aria-selected={is_open.to_string()} tabindex={if is_stop { "0" } else { "-1" }}
-                onclick={press(dispatch, toggle, None)} {onkeydown}>{ translate(tab.name()) }</button>
+                {onclick} {onkeydown}>{ translate(tab.name()) }</button>
         }
     };
     html! { <div class="tabs" role="tablist" aria-label={t!("Details")}>{ for offered.iter().enumerate().map(draw) }</div> }

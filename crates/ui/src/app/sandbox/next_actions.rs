@@ -2,11 +2,9 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::browser::dom::find;
+use crate::app::browser::focus::{focus_nth, focused_among};
 use crate::app::browser::identity::ByAddress;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
@@ -23,6 +21,8 @@ use crate::view::broadcasts::{Broadcast, Exchange, broadcasts, summary};
 
 use super::action_rows::{Gesture, MAX_LISTED, Message, Rows};
 
+/// The selector of the actions' buttons.
+pub const BUTTONS: &str = ".acts ul button:enabled";
 const HINT: &str =
     mark!("You are the network. Pick who starts, and then who receives each message.");
 
@@ -111,7 +111,11 @@ fn use_gestures(
 ) -> (Callback<Option<Gesture>>, Callback<(Gesture, bool)>) {
     let place = use_mut_ref(|| None);
     let restored = place.clone();
-    use_effect(move || restored.take().map_or((), focus_button));
+    use_effect(move || {
+        restored
+            .take()
+            .map_or((), |index| focus_nth(BUTTONS, index))
+    });
     let preview = Callback::from(move |gesture| pointed.set(gesture));
     let alone = |id| {
         Gesture::Deliver(Exchange {
@@ -128,7 +132,7 @@ fn use_gestures(
         gesture
     });
     let onpick = onpoint.reform(move |(gesture, is_by_keys): (Gesture, bool)| {
-        place.replace(focused_button().filter(|_| is_by_keys));
+        place.replace(focused_among(BUTTONS).filter(|_| is_by_keys));
         dispatch.dispatch(gesture.action());
         None
     });
@@ -217,34 +221,4 @@ fn release_button(held: HeldBack, look: &Look, dispatch: &Dispatch) -> Html {
         says.into(),
         Some(name.into()),
     )
-}
-
-fn buttons() -> Vec<HtmlElement> {
-    let all =
-        find::<Element>(".acts ul").and_then(|list| list.query_selector_all("button:enabled").ok());
-    (0..)
-        .map_while(|index| all.as_ref()?.item(index)?.dyn_into().ok())
-        .collect()
-}
-
-fn focused_button() -> Option<usize> {
-    buttons()
-        .iter()
-        .position(|button| button.matches(":focus") == Ok(true))
-}
-
-fn focus_button(place: usize) {
-    let buttons = buttons();
-    let _ = buttons
-        .get(place)
-        .or(buttons.last())
-        .map(HtmlElement::focus);
-}
-
-/// Moves the focus to the next action, or to the previous one.
-pub fn move_focus(is_forward: bool) {
-    let count = buttons().len();
-    focus_button(focused_button().map_or(0, |here| {
-        (here + if is_forward { 1 } else { count - 1 }) % count
-    }));
 }

@@ -13,9 +13,11 @@ use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
 use crate::app::browser::dom::{closest, root};
-use crate::app::browser::focus::{VALUE_FIELD, focus_soon, focus_stage, start_typing};
+use crate::app::browser::focus::{
+    VALUE_FIELD, focus_neighbor, focus_soon, focus_stage, start_typing,
+};
 use crate::app::dock::palette::NEW_VALUE_FIELD;
-use crate::app::dock::{focus_first_target, toggle_tool};
+use crate::app::dock::{TARGETS, toggle_tool};
 use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
@@ -146,6 +148,10 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         event.prevent_default();
         return dispatch.dispatch(action);
     }
+    if key.starts_with("Arrow") && page.stage.tool != Tool::Drag && inside("svg.stage, .prompt") {
+        event.prevent_default();
+        return focus_neighbor(TARGETS, matches!(key.as_str(), "ArrowRight" | "ArrowDown"));
+    }
     // Only the step keys may auto-repeat, so that holding a key does not add dozens of processes.
     if is_for_control(event, &key) || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
         return;
@@ -155,7 +161,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     }
     if matches!(key.as_str(), "[" | "]") && page.is_manual() {
         event.prevent_default();
-        return next_actions::move_focus(key == "]");
+        return focus_neighbor(next_actions::BUTTONS, key == "]");
     }
     let Some(action) = action_for_key(&page, &key) else {
         return;
@@ -163,7 +169,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     event.prevent_default();
     // Move the focus to what the key opens or adds.
     match key.as_str() {
-        "x" => focus_first_target(),
+        "x" => focus_soon(TARGETS),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
             focus_soon(NEW_VALUE_FIELD)
         }

@@ -371,6 +371,10 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
             Action::Cluster(ClusterAction::Move(id, frame.place(there)))
         };
         let action = match event.key().as_str() {
+            // While a tool is active, the arrows move between its targets.
+            key if key.starts_with("Arrow") && closest(&event, ".targets-processes").is_some() => {
+                return;
+            }
             "ArrowLeft" => shifted(-1.0, 0.0),
             "ArrowRight" => shifted(1.0, 0.0),
             "ArrowUp" => shifted(0.0, -1.0),

@@ -86,7 +86,7 @@ pub(super) fn timers(
     if !page.is_sandbox() || !frame.has_captions() || frame.has_ring() {
         return Vec::new();
     }
-    let taken = scene.taken(placement);
+    let mut taken = scene.taken(placement);
     let timer = |(id, process): (ProcessId, &Process)| {
         let due = process.retries_at()?;
         let (at, shape) = figures[usize::from(id.0)];
@@ -109,10 +109,9 @@ pub(super) fn timers(
                 && taken.iter().all(|other| area.covers(other) == 0.0)
         };
         let free = places.into_iter().filter(is_free);
-        Some((
-            free.min_by_key(|area| scene.is_on_wall(area))?,
-            due.0 as f64,
-        ))
+        let area = free.min_by_key(|area| scene.is_on_wall(area))?;
+        taken.push(area);
+        Some((area, due.0 as f64))
     };
     cluster.processes().filter_map(timer).collect()
 }

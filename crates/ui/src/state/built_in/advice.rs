@@ -53,7 +53,7 @@ impl Page {
         }
         let show = |label: &str, tab| Some((label.into(), Action::View(ViewAction::ShowTab(tab))));
         if setup.rules().is_empty() {
-            if cluster.chosen().is_none() || setup.possible_rules().is_empty() {
+            if run.is_fresh() || setup.possible_rules().is_empty() {
                 return None;
             }
             return show(t!("Add a bug"), Tab::Rules);

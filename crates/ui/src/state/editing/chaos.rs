@@ -75,7 +75,11 @@ impl Page {
                 self.sandbox.chaos = Some(id);
                 self.time.mode = Mode::Playing;
                 // Propose the typed values, as Play does.
-                return self.propose_all(self.prepared());
+                self.propose_all(self.prepared());
+                let time = self.session.borrow().run().cluster().next_fault_at();
+                let text =
+                    t!("Chaos injects random faults as the run plays, the first at {time} ms.");
+                return self.notify(text, false);
             }
         };
         self.reduce_notice(NoticeAction::Explain(why));

@@ -7,7 +7,9 @@ use crate::view::area::Area;
 use crate::view::geometry::Point;
 
 /// The least distance between two bands, which a bend needs.
-const MIN_BEND: f64 = 24.0;
+const MIN_BEND: f64 = 6.0;
+/// The most that a bend moves sideways for each pixel that it advances.
+const MAX_SLOPE: f64 = 10.0;
 /// The least gap between the sides within a band.
 const MIN_GAP: f64 = 3.0;
 /// The distance that the divider keeps from a process or the stage's edge, where it has the choice.
@@ -37,7 +39,11 @@ impl Divider {
         let choices = orders.flat_map(|sides| [false, true].map(|swaps| (sides, swaps)));
         let found = choices.filter_map(|(sides, is_swapped)| {
             let parts = straight_parts(&bands(sides, is_swapped), swapped(size, is_swapped))?;
-            Some(Self { parts, is_swapped })
+            let divider = Self { parts, is_swapped };
+            let is_gentle =
+                |(from, to): (Point, Point)| (to.x - from.x).abs() <= MAX_SLOPE * (to.y - from.y);
+            let is_gentle = divider.bends().all(is_gentle);
+            is_gentle.then_some(divider)
         });
         found.min_by(|one, other| one.detour().total_cmp(&other.detour()))
     }

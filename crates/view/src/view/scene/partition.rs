@@ -38,17 +38,22 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> (Element
         let (area, caption) = (Area::around(figure), frame.text_below(figure));
         caption.map_or(area, |caption| area.with(&caption))
     };
-    let areas = |side: &[ProcessId]| {
-        Vec::from_iter(side.iter().map(|id| extent(figures[usize::from(id.0)])))
-    };
     let size = Point {
         x: frame.width,
         y: frame.height,
     };
+    let bent = |one: &[ProcessId], other: &[ProcessId], area: &dyn Fn((Point, Shape)) -> Area| {
+        let areas = |side: &[ProcessId]| {
+            Vec::from_iter(side.iter().map(|id| area(figures[usize::from(id.0)])))
+        };
+        Divider::between(&areas(one), &areas(other), size)
+    };
     let divider = match (split.wall, &split.sides[..]) {
         (_, [] | [_]) => return Default::default(),
         (Some(wall), _) => Some((format!("M{}L{}", wall.start, wall.end), places_on(wall))),
-        (None, [one, other]) => Divider::between(&areas(one), &areas(other), size)
+        // A divider crosses a caption only if it has to.
+        (None, [one, other]) => bent(one, other, &extent)
+            .or_else(|| bent(one, other, &Area::around))
             .map(|divider| (divider.path(), divider.sign_places())),
         _ => None,
     };
@@ -97,7 +102,10 @@ fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
     let scale = if frame.has_captions() { 1.0 } else { 0.6 };
     let (half_width, half_height) = (HALF_WIDTH * scale, HALF_HEIGHT * scale);
     let is_crowd = frame.cards().is_none() && !frame.has_ring();
-    let (right, down) = if is_crowd || frame.text_below(figure).is_some() {
+    let (right, down) = if frame.cards().is_some() && matches!(figure.1, Shape::Diamond(_)) {
+        // Above a learner, it would meet the sign of a card.
+        (w + half_width * 0.75, 0.0)
+    } else if is_crowd || frame.text_below(figure).is_some() {
         // A box has its name close to its corners.
         let lift = if matches!(figure.1, Shape::Box(..)) {
             0.9

@@ -118,9 +118,11 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             html! { <p {class} aria-hidden={caption.is_step.then_some("true")}>{ look.phrase(&caption.sentence) }</p> }
         }
         // Before anything has happened, the caption says how to begin.
-        None => obstacle
-            .take()
-            .unwrap_or_else(|| html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> }),
+        None if obstacle.is_some() => obstacle.take().unwrap_or_default(),
+        None if advice.why.is_empty() && run.is_fresh() && !page.is_at_rest() => {
+            html! { <p>{ t!("Press Play to start the cluster.") }</p> }
+        }
+        None => html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> },
     };
     // The row has room for only one statement.
     let is_replaced = cluster.failure(Invariant::Agreement).is_some()
@@ -195,6 +197,7 @@ fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
         !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
     let progress = match run.scenario().setup.workload {
         _ if is_blocked || is_violated => String::new(),
+        Some(_) if run.is_fresh() && page.explains_play() => String::new(),
         Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
             t!("Press Play to start the cluster.").into()
         }
