@@ -433,7 +433,7 @@ fn your_code_link_opens_the_last_program() {
         wait_for_text(&page, ".opens-scenarios", "edited").await;
         page.open("?sandbox").await;
         click(&page, ".opens-scenarios").await;
-        click(&page, ".starts a").await;
+        click(&page, ".entries a").await;
         wait_for_text(&page, ".cm-content", "/* mine */").await;
     });
 }
