@@ -121,12 +121,12 @@ pub struct SideColumnParts {
     pub saves_panels: bool,
     /// The Text tab.
     pub text: Draw,
-    /// The cards that come first in the side column. The callback starts the model checker.
-    pub cards: fn(&Page, &Dispatch, &Callback<MouseEvent>) -> Html,
+    /// The cards that come first in the side column.
+    pub cards: Draw,
     /// The button at the end of a lesson that follows its suggestion.
     pub follow_suggestion: fn(&Page, &Dispatch) -> Option<Html>,
-    /// The Check tab. The flag starts a check at once.
-    pub checker: fn(&Page, &Dispatch, bool) -> Html,
+    /// The Check tab.
+    pub checker: Draw,
     /// The Rules tab.
     pub rules: Draw,
     /// The settings for quorums.

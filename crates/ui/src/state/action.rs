@@ -329,6 +329,8 @@ pub enum ViewAction {
     SetTool(Tool),
     /// Opens the panel at a tab.
     ShowTab(Tab),
+    /// Opens the model checker, and starts it.
+    StartCheck,
     /// Closes the panel.
     ClosePanel,
     /// Opens or closes the ballot table.
@@ -410,6 +412,7 @@ impl Action {
                 Self::View(
                     ViewAction::SetView(_)
                         | ViewAction::ShowTab(_)
+                        | ViewAction::StartCheck
                         | ViewAction::ClosePanel
                         | ViewAction::ShowBallots(_)
                         | ViewAction::TurnToBallots(_)

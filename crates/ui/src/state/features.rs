@@ -97,6 +97,8 @@ pub struct Panels {
     pub tab: Option<Tab>,
     /// The open tab of a lesson, which starts without one, whatever the sandbox shows.
     pub(super) lesson_tab: Option<Tab>,
+    /// How often the model checker has been asked to start since a tab was last picked.
+    pub check_requests: u32,
     pub(super) turn: Option<Turn>,
 }
 

@@ -272,6 +272,7 @@ impl Page {
     }
 
     pub(super) fn set_tab(&mut self, tab: Option<Tab>) {
+        self.panels.check_requests = 0;
         if self.is_lesson_screen() {
             self.panels.lesson_tab = tab;
         } else {

@@ -15,7 +15,7 @@ use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
 use super::{
     Action, Build, ChallengeAction, ClusterAction, Editing, LessonAction, Mode, Notice,
-    NoticeAction, Offer, OpenAction, Page, Runs, StageItem, TimeAction, ViewAction,
+    NoticeAction, Offer, OpenAction, Page, Runs, StageItem, Tab, TimeAction, ViewAction,
 };
 
 impl Page {
@@ -213,6 +213,11 @@ impl Page {
                 if self.has_card() {
                     self.stage.selected = None;
                 }
+            }
+            ViewAction::StartCheck => {
+                let requests = self.panels.check_requests + 1;
+                self.set_tab(Some(Tab::Check));
+                self.panels.check_requests = requests;
             }
             ViewAction::ClosePanel => self.set_tab(None),
             ViewAction::ShowBallots(open) => {

@@ -28,7 +28,7 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
     let name = |id| run.scenario().setup.spec(id).shown();
     let leader = leader(run.cluster()).map(name).unwrap_or_default();
     let expected = match experiment {
-        Experiment::CrashLeader => format!(", {leader} had a quorum of promises"),
+        Experiment::CrashLeader => format!(", {leader} became the leader"),
         Experiment::IsolateLeader => format!("elected {leader} and chose slot"),
         Experiment::LeaveGap => "with “no-op”, so “set z 2".into(),
         Experiment::ReplaceServer => format!(

@@ -32,21 +32,19 @@ use worker::{Bounds, Running, Status, start};
 pub struct CheckProps {
     pub page: Page,
     pub dispatch: Dispatch,
-    /// Whether the check starts as soon as the panel opens.
-    pub begins: bool,
 }
 
 /// The model checker's panel.
 #[component]
 pub fn Check(props: &CheckProps) -> Html {
-    let CheckProps { page, dispatch, .. } = props;
+    let CheckProps { page, dispatch } = props;
     let bounds = use_state_eq(Bounds::default);
     let (search, begin, stop) = use_search(page, dispatch);
     let says = use_verdict_in_view(&search);
     {
         let (begin, bounds) = (begin.clone(), (*bounds).clone());
-        use_effect_with(props.begins, move |begins| {
-            if *begins {
+        use_effect_with(page.panels.check_requests, move |&requests| {
+            if requests > 0 {
                 begin.emit(bounds);
             }
         });

@@ -14,7 +14,6 @@ mod shell;
 mod start;
 mod tables;
 mod text_panel;
-mod tools;
 mod trace_check;
 mod worker;
 
@@ -22,6 +21,8 @@ use std::rc::Rc;
 
 use yew::{Reducible, html};
 
+use self::lessons::challenges::challenge_card;
+use self::trace_check::trace_card;
 use super::log_table::log_stage::log_stage;
 use super::parts::{self, ElementApi, HasParts, Parts};
 use super::state::{Action, Build, Page, Tab};
@@ -90,9 +91,9 @@ impl HasParts for Page {
             class: Some("has-column"),
             saves_panels: true,
             text: |page, dispatch| html! { <text_panel::TextPanel page={page.clone()} dispatch={dispatch.clone()} /> },
-            cards: tools::cards,
+            cards: |page, dispatch| html! { <>{ challenge_card(page, dispatch) }{ trace_card(page, dispatch) }</> },
             follow_suggestion: lessons::suggestion::follow_suggestion,
-            checker: |page, dispatch, begins| html! { <check::Check page={page.clone()} dispatch={dispatch.clone()} {begins} /> },
+            checker: |page, dispatch| html! { <check::Check page={page.clone()} dispatch={dispatch.clone()} /> },
             rules: sandbox::rules::rules,
             quorums: sandbox::quorums::quorums,
         },

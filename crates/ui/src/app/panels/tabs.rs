@@ -42,8 +42,6 @@ pub struct PanelProps {
     pub page: Page,
     pub dispatch: Dispatch,
     pub painter: ByAddress<Painter>,
-    /// Whether the model checker starts as soon as its tab opens.
-    pub starts_check: bool,
 }
 
 /// The tabs, and the content of the open one.
@@ -60,7 +58,7 @@ pub fn Panel(props: &PanelProps) -> Html {
     // The model checker stays mounted as it was last shown, so that its search goes on and its result is kept.
     let checker = use_mut_ref(Html::default);
     if open == Some(Tab::Check) {
-        *checker.borrow_mut() = (PARTS.side.checker)(page, dispatch, props.starts_check);
+        *checker.borrow_mut() = (PARTS.side.checker)(page, dispatch);
     }
     let close = {
         let (dispatch, opener) = (dispatch.clone(), open.map(tab_of));
@@ -181,7 +179,6 @@ fn content(tab: Tab, props: &PanelProps) -> Html {
         page,
         dispatch,
         painter,
-        ..
     } = props;
     let view = match tab {
         Tab::Ballots if page.offers_ballots() => {

@@ -114,6 +114,11 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     });
     // A drag from the field moves the proposer, not the selected text.
     let ondragstart = Callback::from(|event: DragEvent| event.prevent_default());
+    let onkeydown = Callback::from(|event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            focus_stage();
+        }
+    });
     let is_wrong = !props.is_valid && !props.text.is_empty();
     let onclick = {
         let (id, dispatch, node) = (*id, dispatch.clone(), node.clone());
@@ -147,7 +152,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         <form ref={node} {class} onsubmit={submit(dispatch, *id, !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
                 title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
-                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} {ondragstart} />
+                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} {onkeydown} {ondragstart} />
             <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} {onclick}>{ t!("Propose") }</button>
         </form>
     }

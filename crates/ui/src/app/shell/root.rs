@@ -53,7 +53,6 @@ fn App(props: &AppProps) -> Html {
     let Extras { before, after } = use_session(&page, wanted);
     let painter = use_playback(&page);
     let svg = use_node_ref();
-    let (starts_check, oncheck) = use_immediate_check(&page);
     let place = use_table_place(&page);
     let dispatch = page.dispatcher();
     let alone = page.embed.is_none();
@@ -110,8 +109,8 @@ fn App(props: &AppProps) -> Html {
                     // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
-                { side(&snapshot, &dispatch, &oncheck, table) }
-                <Panel page={snapshot.clone()} {dispatch} {painter} {starts_check} />
+                { side(&snapshot, &dispatch, table) }
+                <Panel page={snapshot.clone()} {dispatch} {painter} />
                 // The tab Messages has a visible list.
                 if (builds || snapshot.tab().is_some()) && snapshot.tab() != Some(Tab::Messages) { { spoken_messages(&snapshot) } }
             </main>
@@ -139,23 +138,6 @@ fn ShownTime(props: &ShownTimeProps) -> Html {
     let (instant, is_still) = (time.instant.get(), !time.mode.is_playing());
     use_effect(move || painter.show_time(instant, is_still));
     Html::default()
-}
-
-/// Returns whether the model checker is to start at once, and the handler that opens it in that way.
-#[hook]
-fn use_immediate_check(page: &UseReducerHandle<Page>) -> (bool, Callback<MouseEvent>) {
-    let is_wanted = use_state_eq(|| false);
-    let (reset, set, dispatch) = (is_wanted.setter(), is_wanted.setter(), page.dispatcher());
-    use_effect_with(page.tab() == Some(Tab::Check), move |&is_open| {
-        if !is_open {
-            reset.set(false);
-        }
-    });
-    let oncheck = Callback::from(move |_| {
-        set.set(true);
-        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Check)));
-    });
-    (*is_wanted, oncheck)
 }
 
 /// Returns the handler that lowers a phone's sheet when the user turns to the playback controls, unless the sheet shows
@@ -202,12 +184,7 @@ fn theatre(page: &Page, dispatch: &Dispatch, stage: Html, place: TablePlace) -> 
 }
 
 /// Draws the cards beside the stage: a lesson, a challenge or a trace, and the `table`.
-fn side(
-    page: &Page,
-    dispatch: &Dispatch,
-    oncheck: &Callback<MouseEvent>,
-    table: Option<Html>,
-) -> Html {
+fn side(page: &Page, dispatch: &Dispatch, table: Option<Html>) -> Html {
     let builds = page.screen == Screen::Build;
     let is_editing = builds && page.notes.is_editing;
     // A run with the user's own notes gets a card even if no note is shown, to warn when their events no longer happen.
@@ -234,7 +211,7 @@ fn side(
     };
     html! {
         <aside class="side" aria-label={t!("About this run")}>
-            { (PARTS.side.cards)(page, dispatch, oncheck) }
+            { (PARTS.side.cards)(page, dispatch) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }
             // An `Option` would change the number of children, and Yew would then replace the focused card.

@@ -170,7 +170,7 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             { hints(page, cluster, setup) }
         </svg>
-        <div class="value-fields" onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
+        <div class="value-fields" inert={page.stage.tool != Tool::Drag} onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
             oncontextmenu={background.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
         { popover(page, dispatch, anchor, overlays::has_fields(page, run, frame)) }
         </>

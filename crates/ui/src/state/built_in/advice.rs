@@ -51,12 +51,14 @@ impl Page {
         {
             return None;
         }
-        let show = |label: &str, tab| Some((label.into(), Action::View(ViewAction::ShowTab(tab))));
         if setup.rules().is_empty() {
             if run.is_fresh() || setup.possible_rules().is_empty() {
                 return None;
             }
-            return show(t!("Add a bug"), Tab::Rules);
+            return Some((
+                t!("Add a bug").into(),
+                Action::View(ViewAction::ShowTab(Tab::Rules)),
+            ));
         }
         let forecast = self.forecast();
         match forecast
@@ -69,9 +71,10 @@ impl Page {
                 t!("Skip to the failure").into(),
                 Action::Time(TimeAction::RunTo(at)),
             )),
-            None if cluster.chosen().is_some() && Self::violation(run).is_none() => {
-                show(t!("Find a failing run"), Tab::Check)
-            }
+            None if cluster.chosen().is_some() && Self::violation(run).is_none() => Some((
+                t!("Find a failing run").into(),
+                Action::View(ViewAction::StartCheck),
+            )),
             None => None,
         }
     }

@@ -134,7 +134,7 @@ fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
                 run.cursor().time.since(start),
             );
             Some(t!(
-                "{wait} ms after {old} crashed, {new} had a quorum of promises and became the leader."
+                "{wait} ms after {old} crashed, {new} became the leader."
             ))
         }),
         otherwise: t!("no new leader had been elected"),

@@ -16,8 +16,12 @@ const FONTS: [(f64, &str); 4] = [
     (12.0, ""),
 ];
 
-/// The stage width in pixels below which the log always goes under the cluster.
+/// The stage width in pixels below which the log goes under the cluster.
 const SIDE_BY_SIDE: f64 = 560.0;
+/// The same for a stage that is too low for that, as on a phone in landscape.
+const SIDE_BY_SIDE_IF_LOW: f64 = 420.0;
+/// The height of such a stage.
+const LOW: f64 = 300.0;
 /// The least height in pixels that the cluster keeps otherwise.
 const CLUSTER: f64 = 250.0;
 /// The log's fraction of the stage's height if it is below the cluster, and of its width if it is beside it, as in
@@ -60,7 +64,8 @@ impl Room {
         );
         let is_better =
             !below.is_tight && below.font.0 >= beside.font.0 && height * (1.0 - SHARE) >= CLUSTER;
-        if width < SIDE_BY_SIDE || is_better {
+        let is_landscape = width >= SIDE_BY_SIDE_IF_LOW && height < LOW;
+        if width < SIDE_BY_SIDE && !is_landscape || is_better {
             below
         } else {
             beside
@@ -82,6 +87,7 @@ mod tests {
         assert_eq!(room(940.0, 690.0, 5, 150.0), (15.0, false, false));
         assert_eq!(room(680.0, 520.0, 3, 44.0), (18.0, true, false));
         assert_eq!(room(680.0, 340.0, 3, 44.0), (12.0, false, false));
+        assert_eq!(room(530.0, 254.0, 5, 150.0), (12.0, false, true));
         assert_eq!(room(390.0, 480.0, 3, 44.0), (13.0, true, false));
         assert_eq!(room(390.0, 480.0, 5, 150.0), (12.0, true, true));
     }

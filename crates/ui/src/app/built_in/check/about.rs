@@ -59,7 +59,11 @@ fn rules(outline: &Outline) -> String {
             .rules
             .iter()
             .filter(|rule| rule.is_variant() == variants);
-        match rules.map(|rule| rule.name()).collect::<Vec<_>>().join(", ") {
+        match rules
+            .map(|rule| rule.label())
+            .collect::<Vec<_>>()
+            .join("; ")
+        {
             names if names.is_empty() => names,
             names => format!(" {what}: {names}."),
         }

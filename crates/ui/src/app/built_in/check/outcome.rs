@@ -312,10 +312,16 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
         "violated" if outcome.property == "decides" => liveness_violation(outcome),
         "violated" => {
             let broken = outcome.broken.iter().map(|rule| {
-                format!(
-                    " Broken rule: {}.",
-                    AnyMutation::named(rule).map_or(&**rule, |rule| rule.label())
-                )
+                // Both protocols have rules of the same name.
+                let own = outcome
+                    .setup
+                    .rules()
+                    .into_iter()
+                    .find(|own| own.name() == &**rule);
+                let label = own
+                    .or(AnyMutation::named(rule))
+                    .map_or(&**rule, |rule| rule.label());
+                format!(" Broken rule: {label}.")
             });
             html! {
                 <>

@@ -6,7 +6,7 @@
 use yew::prelude::*;
 
 use crate::app::rich_text::th;
-use crate::app::widgets::buttons::{button, plain_button};
+use crate::app::widgets::buttons::button;
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
@@ -15,7 +15,7 @@ use crate::simulation::{Command, Event};
 use crate::app::browser::storage::{read, write};
 use crate::app::lessons::card::next_lesson;
 use crate::app::state::{
-    Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page,
+    Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page, ViewAction,
 };
 use crate::app::widgets::dialog::hidden_dialog;
 
@@ -96,9 +96,8 @@ fn Reached(props: &ReachedProps) -> Html {
     Html::default()
 }
 
-/// Draws the box that shows the active challenge. `oncheck` opens the model checker, to prove that a task is
-/// impossible.
-pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
+/// Draws the box that shows the active challenge.
+pub fn challenge_card(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(started) = &page.challenge else {
         return Html::default();
     };
@@ -127,7 +126,7 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<Mouse
             <div class="walk">
                 { button(dispatch, Action::Challenge(ChallengeAction::Start(None)), None, t!("Leave the challenge").into(), None) }
                 if challenge.impossible && !is_solved {
-                    { plain_button(t!("opens English" @ "Ask the model checker").into(), oncheck.clone()) }
+                    { button(dispatch, Action::View(ViewAction::StartCheck), None, t!("opens English" @ "Ask the model checker").into(), None) }
                 }
                 { button(dispatch, again, None, t!("Retry").into(), None) }
             </div>

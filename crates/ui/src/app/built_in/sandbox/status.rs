@@ -138,7 +138,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! {
         <div class="status explains" role="status" aria-live={live}>
             <div class="caption">{ caption }</div>
-            <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }{ suggestions(dispatch, advice.moves) }</div>
+            <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }<div class="moves">{ suggestions(dispatch, advice.moves) }</div></div>
         </div>
     }
 }

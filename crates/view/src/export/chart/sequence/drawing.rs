@@ -407,7 +407,7 @@ impl Painter<'_> {
         let Some(rows) = leg.late_since else { return };
         let sent = Point {
             x: self.x(leg.from),
-            y: self.bottoms[rows] + 6.0,
+            y: self.bottoms[rows] + 2.0,
         };
         let toward = if leg.to < leg.from { -TAIL } else { TAIL };
         let is_detached = leg.is_orphan && leg.from != leg.to;
@@ -417,7 +417,7 @@ impl Painter<'_> {
         let colored = |element| Element::new("g", &[message.color]).with(element);
         self.behind.add(
             leg.events,
-            colored(Element::path(&["wire", "dotted"], &path)),
+            colored(Element::path(&["wire", "dotted faint"], &path)),
         );
         self.sheet.add(leg.events, colored(departure(sent)));
     }
@@ -459,7 +459,7 @@ fn own(fate: Fate, at: Point) -> Element {
 
 /// Marks the sending of a message that arrives late.
 fn departure(at: Point) -> Element {
-    Element::path(&["plate", "edged"], &format!("M{at}m-3 -3h6v6h-6z"))
+    Element::path(&["plate", "edged"], &format!("M{at}m-2 -2h4v4h-4z"))
 }
 
 /// Marks an acceptor of the quorum that chooses a value.
