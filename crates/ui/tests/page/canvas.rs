@@ -358,6 +358,7 @@ fn undone_proposals_return_to_their_fields() {
 fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() {
     use paxos_checker::checker::{Limits, Verdict, check};
     use paxos_sim::protocol::single::{Invariant, Mutation, Mutations};
+    use paxos_ui::state::HistoryAction;
 
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));
@@ -377,6 +378,8 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
     assert_eq!(user.page.checked_run(), Some(checked));
     let [p, q] = ["P", "Q"].map(|name| user.page.places()[usize::from(user.id(name).0)]);
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
+    user.act(Action::History(HistoryAction::ShowRun(checked)));
+    assert!(user.page.lesson().is_none());
 }
 
 /// Adds learner M, undoes that, and adds proposer Q. A run that is started from this one leaves M out, which changes

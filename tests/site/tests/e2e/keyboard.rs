@@ -440,3 +440,33 @@ fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_a
         .await;
     });
 }
+
+#[test]
+fn escape_and_a_leading_space_leave_the_value_field() {
+    browser_test(async |page| {
+        page.open("").await;
+        page.tab_to("Value for P").await;
+        page.press_key(key::ESCAPE).await;
+        page.press_key("o").await;
+        wait_for_focus(&page, "Value for Q").await;
+        page.press_key(key::SPACE).await;
+        wait_for_playing(&page, true).await;
+    });
+}
+
+#[test]
+fn arrows_move_between_the_targets_of_a_tool_and_escape_cancels_it() {
+    browser_test(async |page| {
+        page.open("").await;
+        for (pressed, focused) in [("x", "P"), (key::RIGHT, "A"), (key::LEFT, "P")] {
+            page.press_key(pressed).await;
+            page.wait_until(focused, async |page| focused_process(page).await == focused)
+                .await;
+        }
+        page.press_key(key::ESCAPE).await;
+        page.wait_until("the prompt is gone", async |page| {
+            !page.has_button("Split").await
+        })
+        .await;
+    });
+}

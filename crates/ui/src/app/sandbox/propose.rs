@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
-use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, TimeAction, ViewAction};
 use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::view::area::Area;
@@ -59,6 +59,23 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
             focus_stage();
         }
         dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
+    })
+}
+
+/// Returns the handler for the keys that leave a field: Escape, and Space before any text, which plays as it does elsewhere.
+fn leaving_keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let field = event.target_unchecked_into::<HtmlInputElement>();
+        let plays =
+            event.key() == " " && field.selection_start() == Ok(Some(0)) && !event.is_composing();
+        if plays || event.key() == "Escape" {
+            focus_stage();
+        }
+        if plays {
+            event.prevent_default();
+            dispatch.dispatch(Action::Time(TimeAction::Play));
+        }
     })
 }
 
@@ -114,11 +131,6 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     });
     // A drag from the field moves the proposer, not the selected text.
     let ondragstart = Callback::from(|event: DragEvent| event.prevent_default());
-    let onkeydown = Callback::from(|event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            focus_stage();
-        }
-    });
     let is_wrong = !props.is_valid && !props.text.is_empty();
     let onclick = {
         let (id, dispatch, node) = (*id, dispatch.clone(), node.clone());
@@ -152,7 +164,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         <form ref={node} {class} onsubmit={submit(dispatch, *id, !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
                 title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
-                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} {onkeydown} {ondragstart} />
+                enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} onkeydown={leaving_keys(dispatch)} {ondragstart} />
             <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} {onclick}>{ t!("Propose") }</button>
         </form>
     }

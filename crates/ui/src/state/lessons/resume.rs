@@ -18,17 +18,15 @@ pub(in crate::state) enum Departure {
     Experiment,
     /// The user has gone to something else, so the bookmark is dropped.
     Navigation,
-    /// Undo or Redo, after which the bookmark stays only if the new run has the lesson's scenario id.
+    /// A return, as by Undo, after which the bookmark stays only if the new run has the lesson's scenario id.
     Undo,
 }
 
 impl Action {
     pub(in crate::state) fn departure(&self, checked: Option<RunId>) -> Departure {
         match self {
-            // Returning from a counterexample to the run that was checked continues the experiment.
-            Self::History(HistoryAction::ShowRun(run)) if checked == Some(*run) => {
-                Departure::Experiment
-            }
+            // Returning from a counterexample continues a lesson's experiment, but the counterexample is left behind.
+            Self::History(HistoryAction::ShowRun(run)) if checked == Some(*run) => Departure::Undo,
             Self::Open(OpenAction::Counterexample(_) | OpenAction::Loop(..)) => {
                 Departure::Experiment
             }

@@ -193,8 +193,8 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
 fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     let cluster = run.cluster();
     // Leave out the progress if a violation is shown, which matters more and needs the room.
-    let is_violated =
-        !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
+    let is_violated = cluster.failure(Invariant::Agreement).is_some()
+        || !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
     let progress = match run.scenario().setup.workload {
         _ if is_blocked || is_violated => String::new(),
         Some(_) if run.is_fresh() && page.explains_play() => String::new(),
