@@ -442,7 +442,7 @@ fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_a
 }
 
 #[test]
-fn escape_and_a_leading_space_leave_the_value_field() {
+fn escape_and_space_leave_the_value_field() {
     browser_test(async |page| {
         page.open("").await;
         page.tab_to("Value for P").await;

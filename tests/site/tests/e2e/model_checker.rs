@@ -481,9 +481,9 @@ fn safe_verdict_is_withdrawn_after_a_crash_with_amnesia() {
                 .contains("Out of date")
         );
         page.click_button("Check").await;
-        page.wait_until("the new result names amnesia", async |page| {
+        page.wait_until("the new result names the bug", async |page| {
             let (status, panel_text) = check_status(page).await;
-            status == "violated" && panel_text.contains("amnesia") && !panel_text.contains("Safe")
+            status == "violated" && panel_text.contains("forget") && !panel_text.contains("Safe")
         })
         .await;
     });

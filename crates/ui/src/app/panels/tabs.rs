@@ -126,13 +126,7 @@ fn tabs(page: &Page, dispatch: &Dispatch) -> Html {
     let open = page.tab().map(tab_of);
     let draw = |(index, &tab): (usize, &Tab)| {
         let is_open = open == Some(tab);
-        let onclick = {
-            let dispatch = dispatch.clone();
-            // The arrow keys have already opened the tab, so Enter, whose click has `detail` 0, must not close it.
-            move |event: MouseEvent| {
-                dispatch.dispatch(panel_toggle(tab, is_open && event.detail() > 0))
-            }
-        };
+        let onclick = press(dispatch, panel_toggle(tab, is_open), None);
         let (tabs, send) = (offered.clone(), dispatch.clone());
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {

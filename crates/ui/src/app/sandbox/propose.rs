@@ -62,13 +62,14 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
     })
 }
 
-/// Returns the handler for the keys that leave a field: Escape, and Space before any text, which plays as it does elsewhere.
+/// Returns the handler for the keys that leave a field: Escape, and Space, which plays instead of erasing the value.
 fn leaving_keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let field = event.target_unchecked_into::<HtmlInputElement>();
-        let plays =
-            event.key() == " " && field.selection_start() == Ok(Some(0)) && !event.is_composing();
+        let selection = (field.selection_start(), field.selection_end());
+        let is_selected = matches!(selection, (Ok(Some(0)), Ok(Some(1..))));
+        let plays = event.key() == " " && is_selected && !event.is_composing();
         if plays || event.key() == "Escape" {
             focus_stage();
         }
