@@ -63,6 +63,7 @@ pub use lessons::exercise::Suggestion;
 pub use lessons::search::matches_query;
 pub use lessons::teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
 pub use notices::{Notice, Offer};
+pub use page::CalmRevision;
 pub use page::{Page, Playback, SideBySide};
 pub use playback::clock::Clock;
 pub use playback::forecast::{Forecast, Mark, violation};

@@ -28,6 +28,9 @@ use super::{
     Teaching,
 };
 
+/// See [`Page::calm_revision`].
+pub type CalmRevision = (Option<u32>, u32, [bool; 2]);
+
 /// Everything that the page shows.
 ///
 /// Clones share the session, because a run may hold very many events. Only the reducer changes the session, and it
@@ -285,14 +288,15 @@ impl Page {
         self.screen != Screen::Build && self.embed.is_none()
     }
 
-    /// Returns a value that changes with every action of the user's, but not with the events of playback.
-    pub fn calm_revision(&self) -> (Option<u32>, u32, bool) {
+    /// Returns a value that changes with every action of the user's, but not with the events of playback after the first.
+    pub fn calm_revision(&self) -> CalmRevision {
         let is_playing = self.time.mode.is_playing() && self.dialog.is_none();
-        let has_chaos = self.has_chaos(self.session.borrow().run());
+        let session = self.session.borrow();
+        let run = session.run();
         (
             (!is_playing).then_some(self.revision),
             self.user_actions,
-            has_chaos,
+            [self.has_chaos(run), run.cursor().steps == 0],
         )
     }
 

@@ -12,7 +12,7 @@ use crate::app::browser::storage::write;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::plans::plan_list;
-use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
+use crate::app::state::{Action, CalmRevision, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::Timeline;
 use crate::app::widgets::buttons::{close_button, press};
 use crate::app::widgets::calm::calm;
@@ -37,11 +37,20 @@ pub fn saved_tab() -> Option<Tab> {
 }
 
 /// The props of [`Panel`].
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 pub struct PanelProps {
     pub page: Page,
     pub dispatch: Dispatch,
     pub painter: ByAddress<Painter>,
+    /// The page's `calm_revision`, if no tab is open.
+    pub closed_at: Option<CalmRevision>,
+}
+
+/// A closed panel does not render again for each event of playback.
+impl PartialEq for PanelProps {
+    fn eq(&self, other: &Self) -> bool {
+        self.page == other.page || self.closed_at.is_some() && self.closed_at == other.closed_at
+    }
 }
 
 /// The tabs, and the content of the open one.
@@ -173,6 +182,7 @@ fn content(tab: Tab, props: &PanelProps) -> Html {
         page,
         dispatch,
         painter,
+        ..
     } = props;
     let view = match tab {
         Tab::Ballots if page.offers_ballots() => {

@@ -33,7 +33,23 @@ pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let session = page.session.borrow();
     let run = session.run();
-    let is_over = page.is_at_rest() && page.prepared().is_empty();
+    html! {
+        <div class="controls" role="group" aria-label={t!("Time")}>
+            { calm(page, dispatch, playback_buttons) }
+            { scrubber(page, dispatch, painter) }
+            // Not a live region, because a screen reader would announce the time without pause.
+            <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
+            { branch_switch(run, dispatch) }
+            { calm(page, dispatch, options) }
+            if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
+        </div>
+    }
+}
+
+fn playback_buttons(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let is_over = !page.time.mode.is_playing() && page.is_at_rest() && page.prepared().is_empty();
     let over = is_over.then_some(t!("nothing is left to happen; propose a value, or restart"));
     let restart = IconButton {
         hint: Some(t!("Start over with the same proposals").into()),
@@ -46,18 +62,8 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         off: over,
         replay: None,
     };
-    html! {
-        <div class="controls" role="group" aria-label={t!("Time")}>
-            { restart.sending(dispatch, Action::Time(TimeAction::Restart)) }
-            { back }{ play.draw(page, dispatch) }{ step }
-            { scrubber(page, dispatch, painter) }
-            // Not a live region, because a screen reader would announce the time without pause.
-            <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
-            { branch_switch(run, dispatch) }
-            { calm(page, dispatch, options) }
-            if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
-        </div>
-    }
+    let restart = restart.sending(dispatch, Action::Time(TimeAction::Restart));
+    html! { <>{ restart }{ back }{ play.draw(page, dispatch) }{ step }</> }
 }
 
 /// Returns whether no event is before the run's cursor.

@@ -187,7 +187,7 @@ fn is_for_control(event: &KeyboardEvent, key: &str) -> bool {
     let inside = |selector: &str| closest(event, selector).is_some();
     match key {
         " " => inside("button, [type=checkbox], summary, [role=button], [role=slider], a[href]"),
-        "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
+        "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']:not(.stage *)"),
         "ArrowLeft" | "ArrowRight" => {
             event.default_prevented() || inside("input, [role=slider], .menu.open")
         }

@@ -110,7 +110,7 @@ fn App(props: &AppProps) -> Html {
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, table) }
-                <Panel page={snapshot.clone()} {dispatch} {painter} />
+                <Panel page={snapshot.clone()} {dispatch} {painter} closed_at={snapshot.tab().is_none().then(|| snapshot.calm_revision())} />
                 // The tab Messages has a visible list.
                 if (builds || snapshot.tab().is_some()) && snapshot.tab() != Some(Tab::Messages) { { spoken_messages(&snapshot) } }
             </main>

@@ -38,7 +38,7 @@ use crate::app::sandbox::popover::{Anchor, popover};
 use crate::app::sandbox::process_keys::act;
 use crate::app::widgets::drawing::markup;
 use crate::view::area::Area;
-use crate::view::description::{Moment, Placement};
+use crate::view::description::{Described as _, Moment, Placement};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
@@ -81,6 +81,24 @@ fn cancel_click(event: TouchEvent) {
     }
 }
 
+/// Returns the layout. During playback, it changes only when processes join, leave or show other variables.
+#[hook]
+fn use_layout(page: &Page, size: Frame) -> scene::Layout {
+    let session = page.session.borrow();
+    let cluster = session.run().cluster();
+    let members = cluster.membership().map(|_| page.revision);
+    let processes = (
+        cluster.processes().count(),
+        Active::extra_rows(cluster),
+        members,
+    );
+    let stage = (size, page.stage.view, ByScenario(page.scenario()));
+    let layout = use_memo((page.calm_revision(), stage, processes), |_| {
+        page.layout(size)
+    });
+    scene::Layout::clone(&layout)
+}
+
 /// The stage, with the fields for values to propose, and the card of the selected item.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
@@ -94,7 +112,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let size = use_size(svg);
     let reduced = scaled_frame(page, size);
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
-    let mut layout = page.layout(reduced.unwrap_or(size));
+    let mut layout = use_layout(page, reduced.unwrap_or(size));
     let frame = layout.frame;
     let drag = use_drag(svg, frame, dispatch);
     let session = page.session.borrow();

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::state::{Dispatch, Page};
+use crate::app::state::{CalmRevision, Dispatch, Page};
 
 /// Draws a part of the page that changes only when the user acts.
 pub fn calm(
@@ -16,7 +16,7 @@ pub fn calm(
 
 #[derive(Properties)]
 struct CalmProps {
-    revision: (Option<u32>, u32, bool),
+    revision: CalmRevision,
     draw: Callback<(), Html>,
 }
 

@@ -51,7 +51,7 @@ impl Page {
         {
             return None;
         }
-        if setup.rules().is_empty() {
+        if setup.rules().iter().all(|rule| rule.is_variant()) {
             if run.is_fresh() || setup.possible_rules().is_empty() {
                 return None;
             }

@@ -34,6 +34,7 @@ pub enum Extent {
 }
 
 /// A stage, and the positions of the processes on it.
+#[derive(Clone)]
 pub struct Layout {
     /// The stage.
     pub frame: Frame,
