@@ -213,7 +213,7 @@ impl Record {
             "{event:?}"
         );
         let sentence = match is_manual {
-            true => format!("{who} abandons ballot {ballot} early and tries a higher one"),
+            true => format!("{who} stops waiting for ballot {ballot} and tries a higher one"),
             false => format!("Ballot {ballot} times out: {who} tries a higher one"),
         };
         Some(("timed-out", sentence))

@@ -221,7 +221,7 @@ fn timeouts_and_backoffs_have_the_expected_sentences() {
         ),
         (
             timed_out(true),
-            "P abandons ballot 2.P early and tries a higher one",
+            "P stops waiting for ballot 2.P and tries a higher one",
         ),
         (
             Fact::BacksOff {

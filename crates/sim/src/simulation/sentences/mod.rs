@@ -144,7 +144,7 @@ impl<P: Protocol> Names<'_, P> {
         match left {
             Unfinished::Ballot(ballot) => match self.ballot(ballot) {
                 ballot if by_command => {
-                    tp!("{me} abandons ballot {ballot} early and tries a higher one")
+                    tp!("{me} stops waiting for ballot {ballot} and tries a higher one")
                 }
                 ballot => tp!("Ballot {ballot} times out: {me} tries a higher one"),
             },

@@ -57,7 +57,7 @@ fn without_backoff_only_a_timeout_command_retries() {
     sim.apply(Command::Timeout { process });
     assert_eq!(
         sim.sentences()[0],
-        "60000 P abandons ballot 1.P early and tries a higher one"
+        "60000 P stops waiting for ballot 1.P and tries a higher one"
     );
     sim.until(61_000);
     let proposer = sim.cluster.process(process).unwrap().node.proposer();
