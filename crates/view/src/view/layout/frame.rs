@@ -371,6 +371,13 @@ impl Frame {
         self.caption(figure)
     }
 
+    /// Returns the area of a process together with the caption below it.
+    pub(crate) fn extent(&self, figure: (Point, Shape)) -> Area {
+        let area = Area::around(figure);
+        let caption = self.text_below(figure);
+        caption.map_or(area, |caption| area.with(&caption))
+    }
+
     /// Returns the area of the "down" label on the top edge of a crashed process, if it has a card or a diamond.
     pub(crate) fn down_label(&self, figure: (Point, Shape)) -> Option<Area> {
         let server = self.server_card().filter(|card| card.shape() == figure.1);

@@ -5,6 +5,7 @@
 
 use crate::view::area::Area;
 use crate::view::geometry::Point;
+use crate::view::wall::Wall;
 
 /// The least distance between two bands, which a bend needs.
 const MIN_BEND: f64 = 6.0;
@@ -67,6 +68,17 @@ impl Divider {
             path += &format!(" {} {}", at(to.x, middle), at(to.x, to.y));
         }
         path + &format!("L{}", at(end.x, end.y))
+    }
+
+    /// Returns the straight pieces of the line. A bend counts as one.
+    pub(crate) fn walls(&self) -> Vec<Wall> {
+        let corners = self.parts.as_flattened().windows(2);
+        let wall = |pair: &[Point]| Wall {
+            start: swapped(pair[0], self.is_swapped),
+            end: swapped(pair[1], self.is_swapped),
+            thick: MIN_GAP,
+        };
+        corners.map(wall).collect()
     }
 
     /// Returns points on the line at which a sign may stand: near each end, and in the middle of each bend.
@@ -176,6 +188,20 @@ mod tests {
             columns.unwrap(),
             "M0 250L90 250C150 250 150 100 210 100L400 100"
         );
+    }
+
+    #[test]
+    fn a_message_meets_the_divider_on_one_of_its_pieces() {
+        let one = [card(200.0, 50.0), card(50.0, 250.0)];
+        let other = [card(300.0, 50.0), card(150.0, 250.0)];
+        let walls = Divider::between(&one, &other, SIZE).unwrap().walls();
+        let crossings = |from: Area, to: Area| {
+            let (start, end) = (from.at, to.at);
+            let way = crate::view::geometry::Way { start, end };
+            Vec::from_iter(walls.iter().filter_map(|wall| wall.crosses(&way)))
+        };
+        assert_eq!(crossings(one[0], other[1]), [0.5]);
+        assert!(crossings(one[0], one[1]).is_empty());
     }
 
     #[test]

@@ -92,12 +92,12 @@ impl Split {
     }
 }
 
-/// A straight wall across the stage.
+/// A straight wall across the stage, or a piece of a bent one.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wall {
-    /// Its start, on an edge of the stage.
+    /// Its start.
     pub start: Point,
-    /// Its end, on an edge of the stage.
+    /// Its end.
     pub end: Point,
     /// Its thickness, in pixels.
     pub thick: f64,
@@ -106,11 +106,15 @@ pub struct Wall {
 impl Wall {
     /// Returns the fraction of a segment at which it crosses the wall, if it does.
     pub fn crosses(&self, way: &Way) -> Option<f64> {
-        let (dx, dy) = (self.end.x - self.start.x, self.end.y - self.start.y);
-        // The cross product is proportional to a point's signed distance from the wall.
-        let side = |at: Point| (at.x - self.start.x) * dy - (at.y - self.start.y) * dx;
-        let (from, to) = (side(way.start), side(way.end));
-        (from * to < 0.0).then(|| from / (from - to))
+        // The cross product is proportional to a point's signed distance from a line.
+        let sides = |Way { start, end }: Way, other: Way| {
+            let (dx, dy) = (end.x - start.x, end.y - start.y);
+            [other.start, other.end].map(|at| (at.x - start.x) * dy - (at.y - start.y) * dx)
+        };
+        let (start, end) = (self.start, self.end);
+        let [from, to] = sides(Way { start, end }, *way);
+        let [first, last] = sides(*way, Way { start, end });
+        (from * to < 0.0 && first * last <= 0.0).then(|| from / (from - to))
     }
 
     /// Returns rectangles that together cover the wall.

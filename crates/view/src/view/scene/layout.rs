@@ -6,7 +6,6 @@
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
 use crate::simulation::{Cluster, ProcessSpec};
-use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form, USUAL_TITLE_WIDTH};
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::frame::{Frame, View};
@@ -164,11 +163,7 @@ fn card_frame(
 fn least_covering_point(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
     const STEP: f64 = 12.0;
     let (home, shape) = figures[index];
-    let extent = |figure: &(Point, Shape)| {
-        let area = Area::around(*figure).grown(STEP / 2.0);
-        let caption = frame.text_below(*figure);
-        caption.map_or(area, |caption| area.with(&caption))
-    };
+    let extent = |figure: &(Point, Shape)| frame.extent(*figure).grown(STEP / 2.0);
     let others = figures
         .iter()
         .enumerate()

@@ -55,9 +55,9 @@ impl Scene {
         shares.map(|share| way.at(share)).find(is_clear)
     }
 
-    /// Returns whether the straight wall of a partition runs through an area.
+    /// Returns whether the divider of a partition runs through an area.
     pub fn is_on_wall(&self, area: &Area) -> bool {
-        let mut pieces = self.wall.iter().flat_map(|wall| wall.areas());
+        let mut pieces = self.walls.iter().flat_map(|wall| wall.areas());
         pieces.any(|piece| area.covers(&piece) > 0.0)
     }
 
@@ -76,9 +76,11 @@ impl Scene {
         let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
         let way = Way::between(from, to, 14.0);
         let share = match why {
-            // The network link was already cut, so the cross is at the straight wall of a partition, or else near the
-            // sender.
-            LossReason::CutWhenSent => self.wall.and_then(|it| it.crosses(&way)).unwrap_or(0.12),
+            // The network link was already cut, so the cross is at a partition's divider, or else near the sender.
+            LossReason::CutWhenSent => {
+                let crossings = self.walls.iter().filter_map(|wall| wall.crosses(&way));
+                crossings.reduce(f64::min).unwrap_or(0.12)
+            }
             LossReason::Chance => 0.5,
             _ => f64::from(envelope.progress(at)) / 1e6,
         };

@@ -12,7 +12,7 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
 
-use super::partition::{self, Sign};
+use super::partition::{self, Partition, Sign};
 
 /// With this many links or more, links are no longer clickable. They can then be reached only through the panel of a
 /// selected process.
@@ -45,9 +45,9 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
 #[derive(Clone)]
 pub struct DrawnNetwork {
     pub links: Rc<Element>,
-    /// The line between the sides of a partition, and the strip that it runs in if it is straight.
+    /// The line between the sides of a partition, and its straight pieces.
     pub divider: Rc<Element>,
-    pub wall: Option<Wall>,
+    pub walls: Vec<Wall>,
     /// The signs of a partition, which are painted over the processes.
     pub signs: Rc<Element>,
     pub sign_areas: Vec<Area>,
@@ -79,11 +79,11 @@ impl Network {
         let figure = |id: ProcessId| self.figures[usize::from(id.0)];
         let split = Split::among(cluster, &self.ids, figure, frame);
         let links = self.links(setup, &|from, to| cluster.is_cut(from, to), &split);
-        let (divider, signs) = partition::draw(&split, &self.figures, frame);
+        let Partition { line, walls, signs } = partition::draw(&split, &self.figures, frame);
         DrawnNetwork {
             links: links.into(),
-            divider: divider.into(),
-            wall: split.wall,
+            divider: line.into(),
+            walls,
             signs: Element::default()
                 .with_all(signs.iter().map(Sign::draw))
                 .into(),

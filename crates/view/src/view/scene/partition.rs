@@ -32,12 +32,19 @@ pub struct Sign {
     side: Option<usize>,
 }
 
+/// The drawing of a partition.
+#[derive(Default)]
+pub struct Partition {
+    /// The divider, if there is one.
+    pub line: Element,
+    /// The straight pieces that approximate it.
+    pub walls: Vec<Wall>,
+    pub signs: Vec<Sign>,
+}
+
 /// Draws the divider, if there is one, and places the signs. A network without a partition has neither.
-pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> (Element, Vec<Sign>) {
-    let extent = |figure: (Point, Shape)| {
-        let (area, caption) = (Area::around(figure), frame.text_below(figure));
-        caption.map_or(area, |caption| area.with(&caption))
-    };
+pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Partition {
+    let extent = |figure| frame.extent(figure);
     let size = Point {
         x: frame.width,
         y: frame.height,
@@ -50,15 +57,22 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> (Element
     };
     let divider = match (split.wall, &split.sides[..]) {
         (_, [] | [_]) => return Default::default(),
-        (Some(wall), _) => Some((format!("M{}L{}", wall.start, wall.end), places_on(wall))),
+        (Some(wall), _) => Some((
+            format!("M{}L{}", wall.start, wall.end),
+            vec![wall],
+            places_on(wall),
+        )),
         // A divider crosses a caption only if it has to.
         (None, [one, other]) => bent(one, other, &extent)
             .or_else(|| bent(one, other, &Area::around))
-            .map(|divider| (divider.path(), divider.sign_places())),
+            .map(|divider| (divider.path(), divider.walls(), divider.sign_places())),
         _ => None,
     };
-    let Some((path, places)) = divider else {
-        return (Element::default(), numbered(split, figures, frame));
+    let Some((path, walls, places)) = divider else {
+        return Partition {
+            signs: numbered(split, figures, frame),
+            ..Partition::default()
+        };
     };
     let half = HALF_HEIGHT * DIVIDER_SCALE;
     let is_free = |area: &Area| {
@@ -71,8 +85,11 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> (Element
         h: half,
     });
     let sign = areas.find(is_free).map(|area| Sign { area, side: None });
-    let line = Element::path(&["wall"], &path);
-    (Element::default().with(line), Vec::from_iter(sign))
+    Partition {
+        line: Element::default().with(Element::path(&["wall"], &path)),
+        walls,
+        signs: Vec::from_iter(sign),
+    }
 }
 
 /// Returns a sign for each process, with the number of its side.

@@ -86,7 +86,7 @@ pub struct Scene {
     pub is_split: bool,
     /// The members of the quorum that is outlined.
     pub outlined: Vec<ProcessId>,
-    pub(super) wall: Option<Wall>,
+    pub(super) walls: Vec<Wall>,
 }
 
 impl Scene {
@@ -218,7 +218,7 @@ impl<P: Described> Stage<P> {
             written,
             is_split: moment.cluster.failure(Invariant::Agreement).is_some(),
             outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
-            wall: network.wall,
+            walls: network.walls,
         }
     }
 
