@@ -19,7 +19,6 @@ use crate::app::browser::keyed::{Child, Keyed, Templates};
 use crate::view::area::Area;
 use crate::view::flights;
 use crate::view::geometry::{Point, Way, length, px, within};
-use crate::view::pose::SIGN;
 use crate::view::scene::Timer;
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
@@ -206,13 +205,9 @@ impl Painter {
             {
                 child.put(at);
             }
-            // Hide a moving marker while it overlaps a label, so that it neither covers the text nor sticks out.
+            // A moving marker passes behind a label, whatever the order of their nodes.
             let marker = child.last.get().filter(|_| !still && label.is_none());
-            let marker = marker.map(|at| Area {
-                at,
-                w: SIGN,
-                h: SIGN,
-            });
+            let marker = marker.map(|at| Area { at, w: 1.0, h: 1.0 });
             let is_behind = marker
                 .is_some_and(|marker| shown.clone().any(|label| marker.covers(&label.area) > 0.0));
             child.behind.set(&child.node, is_behind);

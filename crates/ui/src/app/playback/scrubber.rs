@@ -10,6 +10,9 @@ use super::painter::Painter;
 use crate::app::browser::dom::on_typed;
 use crate::app::state::{Action, Dispatch, Mark, Page, TimeAction};
 
+/// The most marks of one kind that fit side by side on a phone's slider.
+const MAX_MARKS_ACROSS: u64 = 24;
+
 /// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let forecast = page.forecast();
@@ -46,6 +49,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         .iter()
         .filter(|(_, at)| *at <= now || !page.is_quiz_on())
         .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
+    let marks = Mark::spaced(marks.copied(), Millis((end.0 - start) / MAX_MARKS_ACROSS));
     let mark = |&(mark, at): &(Mark, Millis)| {
         let (class, sign) = match mark {
             Mark::Note => ("step", "•"),
@@ -65,7 +69,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         <div class="track">
             <svg aria-hidden="true">
                 if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="26" y2="26" /> }
-                { for marks.map(mark) }
+                { for marks.iter().map(mark) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
                 title={t!("Marks: • note, × fault, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />

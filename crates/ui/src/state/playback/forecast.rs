@@ -40,6 +40,20 @@ pub enum Mark {
     Conflict,
 }
 
+impl Mark {
+    /// Leaves out each mark that would overlap the previous one of its kind. Notes are stops, so they all stay.
+    pub fn spaced(marks: impl Iterator<Item = (Self, Millis)>, gap: Millis) -> Vec<(Self, Millis)> {
+        let mut shown: Vec<(Self, Millis)> = Vec::new();
+        for (mark, at) in marks {
+            let previous = shown.iter().rfind(|(kind, _)| *kind == mark);
+            if mark == Self::Note || previous.is_none_or(|&(_, before)| at.since(before) >= gap) {
+                shown.push((mark, at));
+            }
+        }
+        shown
+    }
+}
+
 /// Where a run ends if the user does nothing more, and its key moments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
@@ -207,5 +221,23 @@ fn mark(fact: &Fact) -> Option<Mark> {
             ..
         } => Some(Mark::Fault),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mark_stands_for_the_later_ones_of_its_kind_that_it_would_touch() {
+        let marks = [
+            (Mark::Fault, 0),
+            (Mark::Choice, 4),
+            (Mark::Fault, 9),
+            (Mark::Fault, 10),
+        ];
+        let marks = marks.map(|(mark, at)| (mark, Millis(at)));
+        let shown = Mark::spaced(marks.into_iter(), Millis(10));
+        assert_eq!(shown, [marks[0], marks[1], marks[3]]);
     }
 }
