@@ -283,8 +283,11 @@ pub(super) fn result(
             { check_wider(outcome, wider) }
             { steps(&outcome.trace) }
             { steps(&outcome.stuck) }
-            { sentences("What was checked:", &outcome.says) }
-            { draw_statistics(&outcome.statistics) }
+            <details>
+                <summary>{ "What was checked" }</summary>
+                { sentences("", &outcome.says) }
+                { draw_statistics(&outcome.statistics) }
+            </details>
         </>
     }
 }
