@@ -29,7 +29,15 @@ use super::{
 };
 
 /// See [`Page::calm_revision`].
-pub type CalmRevision = (Option<u32>, u32, [bool; 2]);
+#[derive(Clone, Copy, PartialEq)]
+pub struct CalmRevision {
+    /// The page's revision, unless it is playing.
+    paused: Option<u32>,
+    user_actions: u32,
+    branches: usize,
+    has_chaos: bool,
+    is_at_start: bool,
+}
 
 /// Everything that the page shows.
 ///
@@ -293,11 +301,13 @@ impl Page {
         let is_playing = self.time.mode.is_playing() && self.dialog.is_none();
         let session = self.session.borrow();
         let run = session.run();
-        (
-            (!is_playing).then_some(self.revision),
-            self.user_actions,
-            [self.has_chaos(run), run.cursor().steps == 0],
-        )
+        CalmRevision {
+            paused: (!is_playing).then_some(self.revision),
+            user_actions: self.user_actions,
+            branches: run.branches().len(),
+            has_chaos: self.has_chaos(run),
+            is_at_start: run.cursor().steps == 0,
+        }
     }
 
     /// Returns the forecast of the whole shown branch, for the time slider.

@@ -64,8 +64,11 @@ fn all(selector: &str) -> Vec<HtmlElement> {
 
 /// Returns the index of the focused element among those that match the selector.
 pub fn focused_among(selector: &str) -> Option<usize> {
-    let has_focus = |element: &HtmlElement| element.matches(":focus") == Ok(true);
     all(selector).iter().position(has_focus)
+}
+
+fn has_focus(element: &HtmlElement) -> bool {
+    element.matches(":focus") == Ok(true)
 }
 
 /// Focuses the matching element with this index, or else the last one.
@@ -76,9 +79,10 @@ pub fn focus_nth(selector: &str, index: usize) {
 
 /// Focuses the next matching element, or the previous one.
 pub fn focus_neighbor(selector: &str, is_forward: bool) {
-    let count = all(selector).len();
-    let next = |here| (here + if is_forward { 1 } else { count - 1 }) % count;
-    focus_nth(selector, focused_among(selector).map_or(0, next));
+    let all = all(selector);
+    let next = |here| (here + if is_forward { 1 } else { all.len() - 1 }) % all.len();
+    let index = all.iter().position(has_focus).map_or(0, next);
+    let _ = all.get(index).map(HtmlElement::focus);
 }
 
 thread_local! {

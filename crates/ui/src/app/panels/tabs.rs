@@ -12,10 +12,10 @@ use crate::app::browser::storage::write;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::plans::plan_list;
-use crate::app::state::{Action, CalmRevision, Dispatch, Page, Tab, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::Timeline;
 use crate::app::widgets::buttons::{close_button, press};
-use crate::app::widgets::calm::calm;
+use crate::app::widgets::calm::{calm, calm_if};
 use crate::base::i18n::translate;
 use crate::base::t;
 
@@ -36,26 +36,27 @@ pub fn saved_tab() -> Option<Tab> {
     tabs.find(|tab| saved.split(' ').any(|name| name == tab.name()))
 }
 
-/// The props of [`Panel`].
-#[derive(Properties)]
-pub struct PanelProps {
-    pub page: Page,
-    pub dispatch: Dispatch,
-    pub painter: ByAddress<Painter>,
-    /// The page's `calm_revision`, if no tab is open.
-    pub closed_at: Option<CalmRevision>,
+/// Draws the tabs, and the content of the open one. A closed panel does not render again for each event of playback.
+pub fn panel(page: &Page, dispatch: &Dispatch, painter: ByAddress<Painter>) -> Html {
+    calm_if(
+        page.tab().is_none(),
+        page,
+        dispatch,
+        move |page, dispatch| {
+            html! { <Panel page={page.clone()} dispatch={dispatch.clone()} painter={painter.clone()} /> }
+        },
+    )
 }
 
-/// A closed panel does not render again for each event of playback.
-impl PartialEq for PanelProps {
-    fn eq(&self, other: &Self) -> bool {
-        self.page == other.page || self.closed_at.is_some() && self.closed_at == other.closed_at
-    }
+#[derive(Properties, PartialEq)]
+struct PanelProps {
+    page: Page,
+    dispatch: Dispatch,
+    painter: ByAddress<Painter>,
 }
 
-/// The tabs, and the content of the open one.
 #[component]
-pub fn Panel(props: &PanelProps) -> Html {
+fn Panel(props: &PanelProps) -> Html {
     let PanelProps { page, dispatch, .. } = props;
     let open = page.tab();
     let is_first = use_mut_ref(|| true);
@@ -182,7 +183,6 @@ fn content(tab: Tab, props: &PanelProps) -> Html {
         page,
         dispatch,
         painter,
-        ..
     } = props;
     let view = match tab {
         Tab::Ballots if page.offers_ballots() => {

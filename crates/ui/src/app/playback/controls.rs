@@ -31,15 +31,13 @@ pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 
 /// Draws the transport bar. Every control keeps its place, whatever the run does.
 pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
-    let session = page.session.borrow();
-    let run = session.run();
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
             { calm(page, dispatch, playback_buttons) }
             { scrubber(page, dispatch, painter) }
             // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
-            { branch_switch(run, dispatch) }
+            { calm(page, dispatch, branch_switch) }
             { calm(page, dispatch, options) }
             if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
         </div>
@@ -98,7 +96,9 @@ pub fn options(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// Draws the dropdown of branches. While there is only one, it is invisible but keeps its room.
-fn branch_switch(run: &Run, dispatch: &Dispatch) -> Html {
+fn branch_switch(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
     if run.branches().len() < 2 {
         return html! { <span class="branch-switch" /> };
     }

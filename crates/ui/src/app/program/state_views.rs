@@ -84,30 +84,33 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         ),
         None => (format!("Nothing is learned yet. {}", advice.why), "open"),
     };
-    let marks = page.marks();
-    let line = marks.failure.or(marks.handler).map(|line| {
-        let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
-        html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
-    });
     // Omit the description of the last step if the list of next actions, or a caption of the run, already gives one.
     let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
     let step = step_line(page, &look).filter(|_| has_caption && page.commentary(run).is_none());
-    // Single steps pass too quickly to be read during playback.
-    let (line, caption) = if page.time.mode.is_playing() && page.explains_play() {
-        (None, run.milestone_caption(&look.names).unwrap_or_default())
-    } else {
-        (line, just_done(run))
-    };
     html! {
         <>
             // The event list has the output too, and leaves the stage little room.
             if page.tab() != Some(Tab::Events) { { output(run) } }
             <div class="status" role="status">{ step }<p {class} data-obstacle={(class == "obstacle").then_some("violation")}>{ look.prose(&text) }</p>{ suggestions(dispatch, advice.moves) }</div>
-            if !has_caption {
-                <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&caption) }</p>
-            }
+            if !has_caption { { last_step(page, run, &look, dispatch) } }
         </>
     }
+}
+
+/// Says what the last step did, with a link to its line of code.
+fn last_step(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -> Html {
+    // Single steps pass too quickly to be read during playback.
+    let (line, caption) = if page.time.mode.is_playing() && page.explains_play() {
+        (None, run.milestone_caption(&look.names).unwrap_or_default())
+    } else {
+        let marks = page.marks();
+        (marks.failure.or(marks.handler), just_done(run))
+    };
+    let line = line.map(|line| {
+        let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
+        html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
+    });
+    html! { <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&caption) }</p> }
 }
 
 /// Draws the variables of a process. Those that it does not use are collapsed.

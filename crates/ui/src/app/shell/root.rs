@@ -21,7 +21,7 @@ use crate::app::log_table::{TablePlace, log_stage::stage_of, use_table_place};
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
-use crate::app::panels::tabs::Panel;
+use crate::app::panels::tabs::panel;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
@@ -110,7 +110,7 @@ fn App(props: &AppProps) -> Html {
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, table) }
-                <Panel page={snapshot.clone()} {dispatch} {painter} closed_at={snapshot.tab().is_none().then(|| snapshot.calm_revision())} />
+                { panel(&snapshot, &dispatch, painter) }
                 // The tab Messages has a visible list.
                 if (builds || snapshot.tab().is_some()) && snapshot.tab() != Some(Tab::Messages) { { spoken_messages(&snapshot) } }
             </main>

@@ -10,19 +10,30 @@ pub fn calm(
     dispatch: &Dispatch,
     draw: impl Fn(&Page, &Dispatch) -> Html + 'static,
 ) -> Html {
-    let (revision, page, dispatch) = (page.calm_revision(), page.clone(), dispatch.clone());
+    calm_if(true, page, dispatch, draw)
+}
+
+/// Like [`calm`], but follows playback unless `is_calm`. The part keeps its state when that changes.
+pub fn calm_if(
+    is_calm: bool,
+    page: &Page,
+    dispatch: &Dispatch,
+    draw: impl Fn(&Page, &Dispatch) -> Html + 'static,
+) -> Html {
+    let revision = is_calm.then(|| page.calm_revision());
+    let (page, dispatch) = (page.clone(), dispatch.clone());
     html! { <Calm {revision} draw={Callback::from(move |()| draw(&page, &dispatch))} /> }
 }
 
 #[derive(Properties)]
 struct CalmProps {
-    revision: CalmRevision,
+    revision: Option<CalmRevision>,
     draw: Callback<(), Html>,
 }
 
 impl PartialEq for CalmProps {
     fn eq(&self, other: &Self) -> bool {
-        self.revision == other.revision
+        self.revision.is_some() && self.revision == other.revision
     }
 }
 

@@ -60,13 +60,15 @@ impl Page {
                 Action::View(ViewAction::ShowTab(Tab::Rules)),
             ));
         }
+        if self.shows_notes() {
+            return None;
+        }
         let forecast = self.forecast();
         match forecast
             .marks
             .iter()
             .find(|(mark, _)| *mark == Mark::Conflict)
         {
-            _ if self.shows_notes() => None,
             Some(&(_, at)) => Some((
                 t!("Skip to the failure").into(),
                 Action::Time(TimeAction::RunTo(at)),

@@ -228,8 +228,8 @@ impl Page {
     /// Returns the shown run's scenario with the user's commands merged into its script.
     ///
     /// A command on a message applies to the message with the same kind, route and ordinal. Manual deliveries are left
-    /// out, and so are script entries that the user has canceled. All processes keep their ids, even those that never joined. Processes that the user
-    /// added take part from the start.
+    /// out, and so are script entries that the user has canceled. All processes keep their ids, even those that never
+    /// joined. Processes that the user added take part from the start.
     fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         let session = self.session.borrow();

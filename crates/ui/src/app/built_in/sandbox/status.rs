@@ -16,7 +16,7 @@ use crate::view::title::changed_rules;
 use super::conflict::conflict_card;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
-use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
+use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Runs, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
 
 /// The maximum number of characters of a value that the status line shows.
@@ -125,8 +125,8 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         None => html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> },
     };
     // The row has room for only one statement.
-    let is_replaced = cluster.failure(Invariant::Agreement).is_some()
-        || obstacle.is_some() && cluster.chosen().is_none();
+    let is_replaced =
+        Page::has_stopping_violation(run) || obstacle.is_some() && cluster.chosen().is_none();
     let outcome = (!is_replaced).then(|| outcome(page, run, &look, &advice));
     advice.moves.extend(page.next_toward_conflict(run, &advice));
     // During playback, screen readers get the page's announcements of important events instead.
@@ -193,7 +193,7 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
 fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     let cluster = run.cluster();
     // Leave out the progress if a violation is shown, which matters more and needs the room.
-    let is_violated = cluster.failure(Invariant::Agreement).is_some()
+    let is_violated = Page::has_stopping_violation(run)
         || !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
     let progress = match run.scenario().setup.workload {
         _ if is_blocked || is_violated => String::new(),
