@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
-use crate::app::widgets::buttons::{close_button, edit_notes, plain_button};
+use crate::app::widgets::buttons::{close_button, edit_notes, plain_button, press};
 use crate::base::t;
 use crate::scenario::FIRST;
 
-use crate::app::browser::focus::focus_stage;
+use crate::app::browser::focus::focusing_stage;
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
@@ -16,11 +16,9 @@ use crate::app::state::{
 /// than one line.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     let notice = |notice: &Notice| {
-        let (send, id) = (dispatch.clone(), notice.id);
-        let onclick = Callback::from(move |_: MouseEvent| {
-            focus_stage();
-            send.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
-        });
+        let id = notice.id;
+        let onclick =
+            press(dispatch, Action::Notice(NoticeAction::Dismiss(id)), None).reform(focusing_stage);
         let role = notice.is_error.then_some("alert");
         // An error, or a notice with a button, does not fade: it stays until the user deals with it.
         let fades = !notice.is_error && notice.offers == Offer::Nothing;
@@ -49,29 +47,20 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
+    let button = |label: &'static str, action| {
+        plain_button(
+            label.into(),
+            press(dispatch, action, None).reform(focusing_stage),
+        )
+    };
     match notice.offers {
         Offer::Nothing => Html::default(),
-        Offer::StartFresh => action_button(
-            dispatch,
-            t!("Start fresh"),
-            Action::Open(OpenAction::BuiltIn(FIRST)),
-        ),
-        Offer::Replay(run) => action_button(
-            dispatch,
+        Offer::StartFresh => button(t!("Start fresh"), Action::Open(OpenAction::BuiltIn(FIRST))),
+        Offer::Replay(run) => button(
             t!("Replay my actions"),
             Action::History(HistoryAction::Replay(run)),
         ),
         Offer::Notes(run) => plain_button(t!("Open my notes").into(), edit_notes(dispatch, run)),
         Offer::SaveUnreadable | Offer::OpenOther => (PARTS.stage.recovery_offer)(notice, dispatch),
     }
-}
-
-/// Draws a button that dispatches this action.
-fn action_button(dispatch: &Dispatch, label: &'static str, action: Action) -> Html {
-    let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        focus_stage();
-        dispatch.dispatch(action.clone());
-    });
-    plain_button(label.into(), onclick)
 }

@@ -9,7 +9,7 @@ use crate::app::state::{
     Action, BranchRef, CompareAction, Comparing, Dispatch, Page, SideBySide, branch_name,
     shown_branch,
 };
-use crate::app::widgets::buttons::button;
+use crate::app::widgets::buttons::{button, press, sender};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::menu::Menu;
 use crate::base::t;
@@ -18,10 +18,6 @@ use crate::protocol::AnyMutation;
 
 /// Draws the title, the menu and the Close button.
 pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
-    let to = |action: Action| {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
-    };
     let (session, pair) = (page.session.borrow(), (PARTS.pair.pair_title)(page));
     let about = match side_by_side.comparison.any_rule {
         Some(rule) => t!("What if… {rule}?", rule = lower(rule.label())),
@@ -39,7 +35,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
                 if pair.is_none() { { choose_other(&session, side_by_side, dispatch) } }
                 { share(page, dispatch) }
             </Menu>
-            <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ t!("Close") }</button>
+            <button type="button" class="leave" onclick={press(dispatch, Action::Compare(CompareAction::Close), None)}>{ t!("Close") }</button>
         </header>
     }
 }
@@ -55,16 +51,15 @@ fn lower(label: &str) -> String {
 
 /// Draws the dropdown that changes what is compared: another rule, or another branch for the right side.
 fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
-    let dispatch = dispatch.clone();
     if let Some(rule) = side_by_side.comparison.any_rule {
         let rules = session.run().scenario().setup.possible_rules().into_iter();
         let options: Vec<_> = rules
             .map(|rule| (rule.name().into(), rule.label().into()))
             .collect();
-        let onchoose = Callback::from(move |name: String| {
-            if let Some(rule) = AnyMutation::named(&name) {
-                dispatch.dispatch(Action::Compare(CompareAction::Rule(rule)));
-            }
+        let onchoose = sender(dispatch, |name: String| {
+            Some(Action::Compare(CompareAction::Rule(AnyMutation::named(
+                &name,
+            )?)))
         });
         return html! { <Choice label={t!("Rule")} value={rule.name()} {options} {onchoose} /> };
     }
@@ -85,10 +80,11 @@ fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatc
         .filter(|(branch, _)| *branch != left)
         .map(|(branch, name)| (option_value(branch).into(), name.into()))
         .collect();
-    let onchoose = Callback::from(move |text: String| {
-        if let Some(branch) = read(&text) {
-            dispatch.dispatch(Action::Compare(CompareAction::Branches([left, branch])));
-        }
+    let onchoose = sender(dispatch, move |text: String| {
+        Some(Action::Compare(CompareAction::Branches([
+            left,
+            read(&text)?,
+        ])))
     });
     html! { <Choice label={t!("compare" @ "With")} value={option_value(right)} {options} {onchoose} /> }
 }

@@ -23,6 +23,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::clock::use_clock;
 use crate::app::rich_text::{with_label, with_space};
 use crate::app::state::{Action, CompareAction, Comparing, Dispatch, Page, SideBySide};
+use crate::app::widgets::buttons::press;
 use crate::base::i18n::full_stop;
 use crate::base::t;
 use crate::compare::{Comparison, Parting};
@@ -134,12 +135,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
         || (PARTS.pair.pair_title)(&props.page).is_some();
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
         let side = &side_by_side.comparison.sides[index];
-        let keep = {
-            let dispatch = dispatch.clone();
-            Callback::from(move |_: MouseEvent| {
-                dispatch.dispatch(Action::Compare(CompareAction::Keep(index)))
-            })
-        };
+        let keep = press(dispatch, Action::Compare(CompareAction::Keep(index)), None);
         let painter = ByAddress(animator.painters[index].clone());
         let ending = html! { <p class={classes!("ending", standing.chosen.then_some("chosen"))}>{ &standing.says }</p> };
         html! {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focusing;
 use crate::app::state::{Action, Dialog, Dispatch, NarrateAction, Page, TeachAction};
-use crate::app::widgets::buttons::{close_button, plain_button, press};
+use crate::app::widgets::buttons::{close_button, plain_button, press, sender};
 use crate::app::widgets::dialog::open;
 use crate::base::t;
 use crate::history::{Position, Run};
@@ -35,13 +35,8 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
         let dispatch = dispatch.clone();
         on_typed(move |title| dispatch.dispatch(Action::Narrate(NarrateAction::SetTitle(title))))
     };
-    let onchange = {
-        let (dispatch, action) = (
-            dispatch.clone(),
-            NarrateAction::SetCommentary(narration.notes_only),
-        );
-        Callback::from(move |_: Event| dispatch.dispatch(Action::Narrate(action.clone())))
-    };
+    let commentary = NarrateAction::SetCommentary(narration.notes_only);
+    let onchange = sender(dispatch, move |_| Some(Action::Narrate(commentary.clone())));
     let trim =
         |is_start, anchor, moment, action| trim(run, dispatch, is_start, (anchor, moment), action);
     html! {

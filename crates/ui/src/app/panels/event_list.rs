@@ -6,6 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
+use crate::app::widgets::buttons::press;
 use crate::base::{shorten, t};
 use crate::history::{Run, RunId};
 use crate::record::event_name;
@@ -291,10 +292,11 @@ impl Rows<'_> {
             ahead.then_some("ahead"),
             wrong.map(|_| "violated"),
         );
-        let dispatch = self.dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::Time(TimeAction::SeekEvent(index)));
-        });
+        let onclick = press(
+            self.dispatch,
+            Action::Time(TimeAction::SeekEvent(index)),
+            None,
+        );
         html! {
             <li key={index} {class} data-fact={kind} {hidden}>
                 <button type="button" {onclick} aria-current={is_last.then_some("step")}>

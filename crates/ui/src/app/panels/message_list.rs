@@ -3,6 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::app::widgets::buttons::press;
 use crate::base::{t, tp};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Phrase};
@@ -111,11 +112,8 @@ fn more(
 ) -> Html {
     let item = StageItem::Message(envelope.id);
     let open = page.stage.selected == Some(item);
-    let onclick = {
-        let dispatch = dispatch.clone();
-        let to = (!open).then_some(item);
-        Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::View(ViewAction::Select(to))))
-    };
+    let select = Action::View(ViewAction::Select((!open).then_some(item)));
+    let onclick = press(dispatch, select, None);
     html! {
         <>
             <button type="button" aria-label={t!("Actions for {message}", message = describe(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ t!("Actions") }</button>

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::app::rich_text::with_label;
 use crate::app::state::DeliveryAction;
-use crate::base::{hundredths, t};
+use crate::base::{decimal, hundredths, t};
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
@@ -17,7 +17,7 @@ use crate::app::browser::focus::after_rendering;
 use crate::app::state::{
     Action, Dispatch, HistoryAction, ManualDelivery, NarrateAction, OpenAction, Page, TimeAction,
 };
-use crate::app::widgets::buttons::{IconButton, press};
+use crate::app::widgets::buttons::{IconButton, press, sender};
 use crate::app::widgets::calm::calm;
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
@@ -109,11 +109,9 @@ fn branch_switch(page: &Page, dispatch: &Dispatch) -> Html {
         )
     };
     let options = Vec::from_iter(run.branches().iter().map(option));
-    let dispatch = dispatch.clone();
-    let onchoose = Callback::from(move |id: String| {
-        if let Ok(id) = id.parse() {
-            dispatch.dispatch(Action::History(HistoryAction::ShowBranch(BranchId(id))));
-        }
+    let onchoose = sender(dispatch, |id: String| {
+        let id = BranchId(id.parse().ok()?);
+        Some(Action::History(HistoryAction::ShowBranch(id)))
     });
     html! {
         <span class="branch-switch" title={t!("Acting in the past began a new branch. The old one is kept.")}>
@@ -189,14 +187,9 @@ fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws the dropdown of playback speeds.
 pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
-    let onspeed = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |speed: String| {
-            if let Some(speed) = crate::base::decimal(&speed) {
-                dispatch.dispatch(Action::Time(TimeAction::SetSpeed(speed)));
-            }
-        })
-    };
+    let onspeed = sender(dispatch, |speed: String| {
+        Some(Action::Time(TimeAction::SetSpeed(decimal(&speed)?)))
+    });
     // The URL, or a page that embeds this one, may have set a speed that is not in the list. Add it, so that the
     // dropdown can show it.
     let mut speeds = SPEEDS.to_vec();

@@ -1,4 +1,4 @@
-//! The controls for a run's branches: a small tree, and buttons to switch, rename, delete and compare them. A command
+//! The controls for a run's branches: a small tree, and buttons to rename, delete and compare them. A command
 //! given in the past opens a new *branch* of the run.
 
 use web_sys::HtmlInputElement;
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
-use crate::app::widgets::buttons::{button, press};
+use crate::app::widgets::buttons::{button, press, sender};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
@@ -18,7 +18,7 @@ use crate::view::title::of_branch as name;
 
 /// The height of a branch in the tree, in pixels.
 pub const ROW: f64 = 6.0;
-/// The maximum number of branches that the tree draws. Further branches still get buttons.
+/// The maximum number of branches that the tree draws.
 pub const MAX_DRAWN: usize = 6;
 
 /// Returns the number of rows that the tree needs.
@@ -53,42 +53,22 @@ pub fn draw(run: &Run, scale: &TimeScale) -> Html {
     branches.iter().enumerate().take(rows).map(line).collect()
 }
 
-/// Draws the buttons that switch, rename and delete branches.
+/// Draws the controls that rename and delete the shown branch.
 pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     if run.branches().len() < 2 {
         return Html::default();
     }
     let shown = run.branch().id();
-    let choice = |branch: &Branch| {
-        let id = branch.id();
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::History(HistoryAction::ShowBranch(id)))
-        });
-        html! {
-            <button key={id.0} type="button" class="branch" aria-pressed={(id == shown).to_string()} {onclick}>
-                { name(branch) }<span class="from">{ " " }{ t!("from {time}", time = run.cluster().moment(branch.fork().time)) }</span>
-            </button>
-        }
-    };
-    let rename = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| {
-            if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                dispatch.dispatch(Action::History(HistoryAction::NameBranch(
-                    shown,
-                    field.value(),
-                )));
-            }
-        })
-    };
+    let rename = sender(dispatch, move |event: Event| {
+        let name = event.target_dyn_into::<HtmlInputElement>()?.value();
+        Some(Action::History(HistoryAction::NameBranch(shown, name)))
+    });
     let delete = Action::History(HistoryAction::DeleteBranch(shown));
     html! {
         <div class="branches" role="group" aria-label={t!("Branches")}>
-            { for run.branches().iter().map(choice) }
-            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("branch name")}
+            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={name(run.branch())}
                 autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
-            { button(dispatch, delete, None, t!("Delete").into(), Some(t!("Delete {name}", name = name(run.branch())).into())) }
+            { button(dispatch, delete, None, t!("Delete {name}", name = name(run.branch())).into(), None) }
         </div>
     }
 }
@@ -99,11 +79,9 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
     if count < 2 {
         return Html::default();
     }
-    let dispatch = dispatch.clone();
-    let onchoose = Callback::from(move |id: String| {
-        if let Ok(id) = id.parse() {
-            dispatch.dispatch(Action::History(HistoryAction::ShowRun(RunId(id))));
-        }
+    let onchoose = sender(dispatch, |id: String| {
+        let id = RunId(id.parse().ok()?);
+        Some(Action::History(HistoryAction::ShowRun(id)))
     });
     let option = |(index, run): (usize, &Run)| {
         let text = t!("{number} of {count}", number = index + 1);

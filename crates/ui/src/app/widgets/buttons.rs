@@ -68,6 +68,15 @@ pub fn press_all(dispatch: &Dispatch, actions: impl Into<Vec<Action>>) -> Callba
     })
 }
 
+/// Returns a handler that dispatches the action that its input stands for, if there is one.
+pub fn sender<T>(
+    dispatch: &Dispatch,
+    action: impl Fn(T) -> Option<Action> + 'static,
+) -> Callback<T> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |input| action(input).map_or((), |action| dispatch.dispatch(action)))
+}
+
 /// A button with an icon. The style sheet decides whether its label is visible.
 pub struct IconButton {
     pub icon: Icon,

@@ -6,7 +6,7 @@
 use yew::prelude::*;
 
 use crate::app::rich_text::th;
-use crate::app::widgets::buttons::button;
+use crate::app::widgets::buttons::{button, press};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
@@ -197,10 +197,8 @@ pub fn challenges_dialog(page: &Page, dispatch: &Dispatch) -> Html {
 pub fn challenge_list(page: &Page, dispatch: &Dispatch) -> Html {
     let record = solved_record();
     let entry = |challenge: &'static Goal| {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.dispatch(Action::Challenge(ChallengeAction::Start(Some(challenge))));
-        });
+        let start = Action::Challenge(ChallengeAction::Start(Some(challenge)));
+        let onclick = press(dispatch, start, None);
         let fewest = fewest(&record, challenge.id);
         let is_open = page
             .challenge

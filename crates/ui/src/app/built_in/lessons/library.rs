@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::lowercase;
 use crate::app::browser::focus::focus;
 use crate::app::rich_text::th;
-use crate::app::widgets::buttons::{edit_notes, plain_button, press};
+use crate::app::widgets::buttons::{edit_notes, plain_button, press, sender};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
@@ -88,13 +88,9 @@ pub fn Library(props: &LibraryProps) -> Html {
         on_typed(move |typed| word.set(typed))
     };
     let open = page.session.borrow().run().scenario().id.clone();
-    let onopen = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |index: usize| {
-            let id = IDS[index];
-            dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
-        })
-    };
+    let onopen = sender(dispatch, |index: usize| {
+        Some(Action::Open(OpenAction::BuiltIn(IDS[index])))
+    });
     // Yields the title of each scenario's group, in the order of the library.
     let mut groups = GROUPS
         .iter()

@@ -13,6 +13,7 @@ use crate::app::log_table::grid::{self, Grid};
 use crate::app::look::Look;
 use crate::app::rich_text::{th, wrap_words};
 use crate::app::state::{Action, Dispatch, TimeAction};
+use crate::app::widgets::buttons::sender;
 use crate::base::i18n::translate;
 use crate::base::{shorten_name, t};
 use crate::history::Run;
@@ -122,11 +123,8 @@ pub(super) fn ballots(
     let has_long_names = rows
         .iter()
         .any(|row| setup.spec(row.id).name.chars().count() > 2);
-    let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        if let Some(index) = event_of(&event) {
-            dispatch.dispatch(Action::Time(TimeAction::SeekEvent(index)));
-        }
+    let onclick = sender(dispatch, |event: MouseEvent| {
+        Some(Action::Time(TimeAction::SeekEvent(event_of(&event)?)))
     });
     html! {
         <table class={classes!("ballots", has_long_names.then_some("long-names"))} aria-label={t!("Ballots")} {onclick} onkeydown={Callback::from(move_focus)}

@@ -10,7 +10,7 @@ use crate::app::state::{
     Action, Dialog, Dispatch, HistoryAction, LessonAction, OpenAction, Page, Tab, TimeAction,
     TraceAction, TraceState, Validation, ViewAction,
 };
-use crate::app::widgets::buttons::button;
+use crate::app::widgets::buttons::{button, press_all};
 use crate::app::widgets::dialog;
 use crate::protocol::ProtocolName;
 use crate::simulation::{Millis, visible};
@@ -140,15 +140,12 @@ fn what_is_played(validation: &Validation) -> Html {
 fn actions(validation: &Validation, dispatch: &Dispatch) -> Vec<Html> {
     let mut actions = Vec::new();
     if validation.scenario.is_some() {
-        let (play, is_wrong) = (dispatch.clone(), validation.place.is_some());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            play.dispatch(Action::Time(TimeAction::Seek(Millis(0))));
-            // Play up to the caption about the violating line of the trace, or else to the end.
-            play.dispatch(match is_wrong {
-                true => Action::Lesson(LessonAction::Next),
-                false => Action::Time(TimeAction::PlayThrough),
-            });
-        });
+        // Play up to the caption about the violating line of the trace, or else to the end.
+        let play = match validation.place {
+            Some(_) => Action::Lesson(LessonAction::Next),
+            None => Action::Time(TimeAction::PlayThrough),
+        };
+        let onclick = press_all(dispatch, [Action::Time(TimeAction::Seek(Millis(0))), play]);
         actions.push(
             html! { <button type="button" class="primary" {onclick}>{ "Play the trace" }</button> },
         );
