@@ -245,7 +245,10 @@ fn crosses_cover_no_text() {
                     };
                     scene.written.iter().all(|text| area.covers(text) == 0.0)
                 };
-                for cross in scene.crosses(layout.placement(&[]), &run).children {
+                for cross in scene
+                    .crosses(layout.placement(&[]), &run, &|_, _| None)
+                    .children
+                {
                     crosses += 1;
                     let at = points(attribute(&cross, "transform").unwrap())[0];
                     assert!(
@@ -412,7 +415,10 @@ fn a_crashed_card_says_down() {
 fn switching_manual_delivery_brings_back_no_cross() {
     let crosses = |run: &Run| {
         let (layout, scene) = laid_out(run, (900.0, 500.0));
-        scene.crosses(layout.placement(&[]), run).children.len()
+        scene
+            .crosses(layout.placement(&[]), run, &|_, _| None)
+            .children
+            .len()
     };
     let drop_one = |run: &mut Run| {
         let message = Selector::Id(run.cluster().under_way().next().unwrap().id);

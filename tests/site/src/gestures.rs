@@ -118,6 +118,22 @@ impl Page {
         self.send_pointer(pointer, actions).await;
     }
 
+    /// Double-clicks at a point, slowly enough for the page to react to the first click.
+    pub async fn double_click(&self, at: Point) {
+        self.record_action(format!("double-clicks at {at:?}"));
+        let down = json!({ "type": "pointerDown", "button": 0 });
+        let pause = json!({ "type": "pause", "duration": 150 });
+        let actions = vec![
+            move_to(at, 0),
+            down.clone(),
+            release(),
+            pause,
+            down,
+            release(),
+        ];
+        self.send_pointer(Pointer::Mouse, actions).await;
+    }
+
     /// Right-clicks at a point.
     pub async fn right_click(&self, at: Point) {
         self.record_action(format!("right-clicks at {at:?}"));

@@ -234,15 +234,9 @@ impl Page {
         result
     }
 
-    /// Returns the labels of the branch buttons. A run gets a new branch whenever the user rewinds it and then acts.
+    /// Returns the options of the branch switch. A run gets a new branch whenever the user rewinds it and then acts.
     pub async fn branches(&self) -> Vec<String> {
-        let script = "return [...document.querySelectorAll('[aria-label=Branches] button[aria-pressed]')].map(e => e.innerText)";
-        let texts = self
-            .eval_in_tab::<Vec<String>>("Diagram", script)
-            .await
-            .into_iter();
-        let words = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
-        texts.map(words).collect()
+        self.eval("return [...document.querySelectorAll('.branch-switch option')].map(e => e.textContent)").await
     }
 
     /// Returns the center of the first element that matches `selector`.

@@ -466,3 +466,10 @@ fn the_slider_covers_a_finite_run_with_timers() {
     let user = with_code("function propose(value) { setTimeout(() => learn(1), 700); }");
     assert_eq!(user.page.forecast().end, Millis(1_100));
 }
+
+#[test]
+fn a_new_process_does_not_turn_on_manual_delivery() {
+    let mut user = paxos();
+    user.add(Roles::ACCEPTOR);
+    assert!(!user.page.is_manual());
+}

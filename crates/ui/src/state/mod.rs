@@ -69,5 +69,6 @@ pub use playback::clock::Clock;
 pub use playback::forecast::{Forecast, Mark, violation};
 pub use playback::log_room;
 pub use playback::reading_pause::ReadingPause;
+pub use playback::rests::Rests;
 pub use runs::compare::{branch_name, shown_branch};
 pub use runs::trace::{TraceAction, TraceState, Validation};

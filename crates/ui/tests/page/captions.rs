@@ -7,7 +7,7 @@ use paxos_scenario::history::Run;
 use paxos_scenario::scenario::{IDS, LIVE, Scenario, built_in, reading};
 use paxos_sim::nemesis::Nemesis;
 use paxos_sim::protocol::{AnyMutation, Invariant};
-use paxos_sim::simulation::{Command, Millis, Names};
+use paxos_sim::simulation::{Command, Millis, Names, Selector};
 use paxos_ui::state::{Action, ClusterAction, Mode, TimeAction};
 use paxos_view::view::conflict::conflict;
 
@@ -113,6 +113,19 @@ fn a_fault_says_what_it_means_for_quorums() {
         caption(&user),
         "B crashes, and too few acceptors remain for a quorum."
     );
+}
+
+#[test]
+fn a_dropped_message_is_harmless_only_if_a_quorum_is_in_reach() {
+    for (crashed, is_harmless) in [(&[][..], true), (&["B", "C"], false)] {
+        let mut user = in_sandbox("hello");
+        user.step();
+        crashed.iter().for_each(|name| user.crash(name));
+        let message = Selector::Id(user.run().cluster().under_way().next().unwrap().id);
+        user.edit(ClusterAction::Do(Command::Drop { message }));
+        let text = caption(&user);
+        assert_eq!(text.contains("does not need every"), is_harmless, "{text}");
+    }
 }
 
 #[test]

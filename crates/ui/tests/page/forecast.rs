@@ -2,8 +2,8 @@
 //! its notes (captions), its faults and the moment a value is chosen.
 
 use paxos_scenario::scenario::BUILT_IN;
-use paxos_sim::simulation::Millis;
-use paxos_ui::state::{Action, Mark, OpenAction, TimeAction};
+use paxos_sim::simulation::{Command, Millis};
+use paxos_ui::state::{Action, ClusterAction, Mark, OpenAction, TimeAction};
 
 use crate::user::User;
 
@@ -56,6 +56,9 @@ fn marks_follow_the_users_faults() {
     );
     user.undo();
     assert_eq!(times(&user, Mark::Choice).len(), 1);
+    let process = user.id("A");
+    user.edit(ClusterAction::Do(Command::Restart { process }));
+    assert_eq!(times(&user, Mark::Repair), [35]);
 }
 
 #[test]

@@ -2,11 +2,14 @@
 
 use paxos_scenario::scenario::Place;
 use paxos_sim::protocol::{Invariant, Mutation};
-use paxos_sim::simulation::{Millis, Roles};
+use paxos_sim::simulation::{Command, Millis, Roles, Selector};
 use paxos_ui::state::{
-    Action, ClusterAction, Mode, OpenAction, Screen, ScreenAction, StageItem, Tab, TimeAction,
-    Tool, ViewAction,
+    Action, ClusterAction, Mode, OpenAction, Rests, Screen, ScreenAction, StageItem, Tab,
+    TimeAction, Tool, ViewAction,
 };
+use paxos_view::view::description::Moment;
+use paxos_view::view::frame::Frame;
+use paxos_view::view::scene::{Focus, Stage};
 use paxos_view::view::title::branch_label;
 
 use crate::user::User;
@@ -173,4 +176,31 @@ fn the_suggestions_lead_to_two_chosen_values() {
     user.act(suggestion(&user).unwrap().1);
     assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
     assert_eq!(label(&user), None);
+}
+
+#[test]
+fn faults_move_no_resting_message() {
+    let mut user = duel();
+    user.add(Roles::ACCEPTOR);
+    user.add(Roles::ACCEPTOR);
+    user.act(Action::Time(TimeAction::Play));
+    user.act(Action::Time(TimeAction::RunTo(Millis(60))));
+    let mut rests = Rests::default();
+    let mut resting = |user: &User| {
+        let (run, layout) = (user.run(), user.page.layout(Frame::new(390.0, 480.0)));
+        let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+        let placement = layout.placement(&[]);
+        let scene = Stage::default().scene(&moment, placement, Focus::default());
+        let mut flights = scene.flights(&moment, placement, 100, true);
+        rests.keep(run.cluster().now(), &mut flights);
+        Vec::from_iter(flights.iter().map(|it| (it.envelope.id, it.pose.at)))
+    };
+    let before = resting(&user);
+    let (dropped, at) = before[0];
+    let message = Selector::Id(dropped);
+    user.edit(ClusterAction::Do(Command::Drop { message }));
+    user.crash("E");
+    assert!(before.len() > 5, "{before:?}");
+    assert_eq!(resting(&user), before[1..]);
+    assert_eq!(rests.position(Millis(user.time()), dropped), Some(at));
 }

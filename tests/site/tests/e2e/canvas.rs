@@ -364,6 +364,32 @@ fn a_pointer_drags_crashes_and_drops_and_a_new_branch_moves_no_control() {
 }
 
 #[test]
+fn the_second_click_of_a_double_click_undoes_nothing() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.click_button("Crash").await;
+        page.double_click(page.position_of("A").await).await;
+        page.button("Restart A").await;
+        assert!(
+            !page
+                .eval::<bool>("return !!document.querySelector('.rename[open]')")
+                .await
+        );
+
+        page.double_click(page.position_of_button("Share").await)
+            .await;
+        page.button("Close share").await;
+        page.tap(Pointer::Mouse, page.position_of("P").await).await;
+        wait_for_js(
+            &page,
+            "a click outside closes it",
+            "!document.querySelector('dialog[open]')",
+        )
+        .await;
+    });
+}
+
+#[test]
 fn hovering_a_message_pauses_time_and_labels_do_not_overlap() {
     browser_test(async |page| {
         for size in [(1280, 800), (390, 844)] {

@@ -34,8 +34,7 @@ fn typing_goes_to_the_selected_proposer_and_to_the_name_field() {
         page.click_button("Rename").await;
         type_keys(&page, "oslo").await;
         page.press_key(key::ESCAPE).await;
-        page.select_process("B").await;
-        page.eval::<()>("document.querySelector('[data-process=B]').dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 })); return null").await;
+        page.double_click(page.position_of("B").await).await;
         // The field takes the focus after the next rendering. Until then, letters are shortcuts.
         page.wait_until("the name field has the focus", async |page| {
             page.eval("return document.activeElement.matches('.rename input')")

@@ -9,9 +9,10 @@ async fn open_check(page: &Page, query: &str) {
     page.show_tab("Check").await;
 }
 
-/// Returns the panel's `data-check` status and its text.
+/// Returns the panel's `data-check` status and its text with the details unfolded.
 async fn check_status(page: &Page) -> (String, String) {
     let script = "const panel = document.querySelector('[data-check]');
+        panel?.querySelector('details:has(.figures)')?.setAttribute('open', '');
         return panel ? [panel.dataset.check, panel.innerText] : ['closed', '']";
     page.eval(script).await
 }

@@ -42,6 +42,19 @@ pub fn focus_soon(selector: impl Into<String>) {
     after_rendering(Box::new(move || _ = focus(&selector)));
 }
 
+/// Focuses the next element that is added to those that match the selector, unless the focus has moved by then. A
+/// program's process is drawn only once a worker has started it.
+pub fn focus_new(selector: &'static str) {
+    fn wait(selector: &'static str, count: usize, focused: Option<Element>) {
+        after_rendering(Box::new(move || match all(selector).get(count) {
+            _ if find(":focus") != focused => {}
+            Some(new) => drop(new.focus()),
+            None => wait(selector, count, focused),
+        }));
+    }
+    wait(selector, all(selector).len(), find(":focus"));
+}
+
 /// Returns an adapter for `Callback::reform` that calls [`focus_soon`], for a button that is about to disappear.
 pub fn focusing(selector: &'static str) -> impl Fn(MouseEvent) -> MouseEvent {
     move |event| {

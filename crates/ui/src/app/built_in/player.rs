@@ -167,7 +167,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
         <div class="player">
             <svg ref={svg} class={classes!(stage_classes(layout.frame, &scene), is_still.then_some("still"))} role="group" aria-label={t!("Cluster")}>
                 { layers }
-                <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, &run)) }</g>
+                <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, &run, &|_, _| None)) }</g>
             </svg>
             <p role="status">{ caption }</p>
             { controls(shown, &render) }

@@ -13,7 +13,7 @@ use crate::scenario::Place;
 use crate::simulation::Roles;
 
 use super::ghost::{Ghost, ghost};
-use crate::app::browser::focus::focus_soon;
+use crate::app::browser::focus::focus_new;
 use crate::app::stage::Positions;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page};
 use crate::app::widgets::drawing::shared;
@@ -22,8 +22,8 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 use crate::view::scene::Layout;
 
-/// The selector of the value field of the proposer that was added last.
-pub const NEW_VALUE_FIELD: &str = ".value-fields form:last-child input";
+/// The selector of the proposers' value fields.
+pub const VALUE_FIELDS: &str = ".value-fields input";
 /// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 6.0;
 
@@ -123,7 +123,7 @@ impl Handlers {
         // A new proposer needs a value next, so focus its field. If the focus stayed on the button, typing would
         // trigger shortcuts. A phone's keyboard would cover the cluster, though.
         if roles == Roles::PROPOSER && !self.is_touch.take() {
-            focus_soon(NEW_VALUE_FIELD);
+            focus_new(VALUE_FIELDS);
         }
         let add = Action::Cluster(ClusterAction::Add(roles, place));
         self.props.dispatch.dispatch(add);

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::app::parts::PARTS;
 use crate::app::rich_text::with_label;
-use crate::app::widgets::buttons::{IconButton, plain_button, press, press_all};
+use crate::app::widgets::buttons::{IconButton, first_click, plain_button, press, press_all};
 use crate::app::widgets::play_button::PlayButton;
 use crate::base::i18n::translate;
 use crate::base::t;
@@ -160,15 +160,11 @@ pub fn next_lesson(
     dispatch: &Dispatch,
     class: Option<&'static str>,
 ) -> Html {
-    let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        // This button takes the place of Next, so a burst of clicks would skip the last note. The style sheet
-        // ignores a single late tap, and this ignores a burst that lasts longer.
-        if event.detail() < 2 {
-            focus_next_button();
-            dispatch.dispatch(position.action());
-        }
-    });
+    // This button takes the place of Next. The style sheet also ignores a single late tap.
+    let onclick = first_click(press(dispatch, position.action(), None).reform(|event| {
+        focus_next_button();
+        event
+    }));
     html! { <button type="button" {class} title={position.question()} {onclick}>{ position.next_label() }</button> }
 }
 

@@ -48,7 +48,11 @@ fn playback_buttons(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let is_over = !page.time.mode.is_playing() && page.is_at_rest() && page.prepared().is_empty();
-    let over = is_over.then_some(t!("nothing is left to happen; propose a value, or restart"));
+    let over = is_over.then_some(if run.is_fresh() {
+        t!("no proposer has a value yet")
+    } else {
+        t!("nothing is left to happen; propose a value, or restart")
+    });
     let restart = IconButton {
         hint: Some(t!("Start over with the same proposals").into()),
         off: run.is_fresh().then_some(t!("nothing has happened yet")),

@@ -54,6 +54,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         let (class, sign) = match mark {
             Mark::Note => ("step", "•"),
             Mark::Fault => ("fault", "×"),
+            Mark::Repair => ("repair", "✓"),
             Mark::Choice => ("choice", "◆"),
             Mark::Conflict => ("clash", "◆"),
         };
@@ -72,7 +73,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                 { for marks.iter().map(mark) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
-                title={t!("Marks: • note, × fault, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
+                title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
         </div>
     }
 }

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::browser::dom::{closest, on_typed, set_lengths};
+use crate::app::browser::dom::{ONE_COLUMN, closest, on_typed, set_lengths, window_size};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, TimeAction, ViewAction};
 use crate::base::i18n::translate;
@@ -59,6 +59,11 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
             focus_stage();
         }
         dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
+        // On a phone, a bar that stays open for the next command would cover the cluster.
+        if !is_done && closest(&event, ".popover").is_some() && window_size().0 <= ONE_COLUMN {
+            focus_stage();
+            dispatch.dispatch(Action::View(ViewAction::Select(None)));
+        }
     })
 }
 
@@ -164,7 +169,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     html! {
         <form ref={node} {class} onsubmit={submit(dispatch, *id, !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
-                title={t!("Type a value and press Enter")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
+                title={t!("Enter proposes the values of all proposers together")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} onkeydown={leaving_keys(dispatch)} {ondragstart} />
             <button type="button" class="primary" aria-label={t!("Propose for {name}", name = props.name)} {onclick}>{ t!("Propose") }</button>
         </form>

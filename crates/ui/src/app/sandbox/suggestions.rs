@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
-use crate::app::widgets::buttons::{plain_button, press};
+use crate::app::widgets::buttons::{first_click, plain_button, press};
 
 /// Draws a button for each labeled action.
 pub fn suggestions(dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
@@ -18,7 +18,7 @@ pub fn suggestions(dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
             _ => ".controls .primary, .bar .primary, .walk .next",
         };
         let onclick = press(dispatch, action, None).reform(focusing(next));
-        plain_button(label.into(), onclick)
+        plain_button(label.into(), first_click(onclick))
     };
     moves.into_iter().map(offer).collect()
 }

@@ -59,7 +59,7 @@ fn Help(props: &HelpProps) -> Html {
             </label>
             <p>{ t!("Time is virtual: playback slows down while messages are in flight, and hurries through waits.") }</p>
             <h3>{ t!("Try things out") }</h3>
-            <p>{ t!("In the sandbox, Propose starts one proposer, and Play starts all that have a value. Pick a fault under Break, and then its target. Select a process, message or link to see its actions. With a mouse, a double click renames a process, and a moving message waits for a moment when you move the pointer onto it. Drag the slider to go to another moment; its marks are • a note, × a fault and ◆ a chosen value. Changing the past starts a new branch and keeps the old one.") }</p>
+            <p>{ t!("In the sandbox, Propose starts one proposer, and Play starts all that have a value. Pick a fault under Break, and then its target. Select a process, message or link to see its actions. With a mouse, a double click renames a process, and a moving message waits for a moment when you move the pointer onto it. Drag the slider to go to another moment; its marks are • a note, × a fault, ✓ a repair and ◆ a chosen value. Changing the past starts a new branch and keeps the old one.") }</p>
             { (PARTS.header.checks_help)() }
             <h3>{ t!("Put a run in your blog") }</h3>
             <p>{ t!("In the sandbox, pause and choose Add note to caption that moment. Share then saves the run with your notes as one HTML file, an animated SVG, a GIF or a video. Present steps through the notes with a clicker.") }</p>

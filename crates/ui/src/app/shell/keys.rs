@@ -14,9 +14,9 @@ use crate::simulation::{Command, Roles};
 
 use crate::app::browser::dom::{closest, root};
 use crate::app::browser::focus::{
-    VALUE_FIELD, focus_neighbor, focus_soon, focus_stage, start_typing,
+    VALUE_FIELD, focus_neighbor, focus_new, focus_soon, focus_stage, start_typing,
 };
-use crate::app::dock::palette::NEW_VALUE_FIELD;
+use crate::app::dock::palette::VALUE_FIELDS;
 use crate::app::dock::{TARGETS, toggle_tool};
 use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
@@ -171,7 +171,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     match key.as_str() {
         "x" => focus_soon(TARGETS),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
-            focus_soon(NEW_VALUE_FIELD)
+            focus_new(VALUE_FIELDS)
         }
         "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
         // The focused Heal button is about to disappear. Focus the picture of the cluster, so that Space then starts

@@ -4,7 +4,7 @@
 //! A `Place` is a position that is independent of the stage's size, and a `Frame` maps places to pixels. A *figure* is
 //! the center and shape of a drawn process.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -68,6 +68,8 @@ pub struct Gestures {
 pub(super) struct Dragging {
     /// The current drag. The handlers share it, because events may come faster than renderings.
     drag: Rc<RefCell<Option<Drag>>>,
+    /// Whether the latest press was on the selected process.
+    was_selected: Rc<Cell<bool>>,
     render: UseForceUpdateHandle,
     svg: NodeRef,
     frame: Frame,
@@ -81,6 +83,7 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
     use_scroll_lock(svg, &drag);
     Dragging {
         drag,
+        was_selected: use_memo((), |()| Cell::new(false)),
         render: use_force_update(),
         svg: svg.clone(),
         frame,
@@ -129,7 +132,10 @@ impl Dragging {
         let click = {
             let shared = shared.clone();
             Callback::from(move |event: MouseEvent| {
-                let renames = event.detail() == 2 && find::<Element>(".rename").is_some();
+                // The first click may have applied a tool instead of selecting the process.
+                let renames = event.detail() == 2
+                    && shared.0.was_selected.get()
+                    && find::<Element>(".rename").is_some();
                 if renames {
                     after_rendering(Box::new(start_renaming));
                 }
@@ -163,6 +169,8 @@ impl Dragging {
         if group.matches("input:focus").unwrap_or_default() {
             return;
         }
+        self.was_selected
+            .set(group.matches(".selected") == Ok(true));
         // Capture on the group, because its children may be replaced during the drag.
         let _ = group.set_pointer_capture(event.pointer_id());
         let (pointer, center) = (

@@ -12,7 +12,7 @@ use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Flight, Painter};
-use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, StageItem, Tool, ViewAction};
 use crate::app::widgets::drawing::append;
 use crate::base::t;
 use crate::scenario::About;
@@ -41,6 +41,7 @@ pub fn on_page(
     // Whether the messages can be focused with the keyboard.
     let is_offered = page.time.mode.is_still()
         && !crowded
+        && matches!(page.stage.tool, Tool::Drag | Tool::Drop)
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
     let is_manual = moment.cluster.is_in_hand();

@@ -27,7 +27,8 @@ use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
-    Action, ClusterAction, Dispatch, Editing, Mode, Page, StageItem, Tool, ViewAction, front_frame,
+    Action, ClusterAction, Dispatch, Editing, Mode, Page, Rests, StageItem, Tool, ViewAction,
+    front_frame,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -153,7 +154,18 @@ pub fn Stage(props: &StageProps) -> Html {
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
-    let motion = motion(page, run, &scene, &moment, placement, retries);
+    let rests = use_mut_ref(Rests::default);
+    let motion = motion(
+        page,
+        &scene,
+        &moment,
+        placement,
+        retries,
+        &mut rests.borrow_mut(),
+    );
+    let crosses = scene.crosses(placement, run, &|time, id| {
+        rests.borrow().position(time, id)
+    });
     let anchor = anchor(page.stage.selected, figures, &motion.flights).map(|item| Anchor {
         item,
         processes: figures.iter().copied().map(Area::around).collect(),
@@ -181,7 +193,7 @@ pub fn Stage(props: &StageProps) -> Html {
             ontouchend={cancel_click} ondragstart={|event: DragEvent| event.prevent_default()}>
             { layers }
             { plans::draw(plans, setup, dispatch) }
-            if seen_as.is_none() { <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g> }
+            if seen_as.is_none() { <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g> }
             if let Some((from, to)) = background.line() { <path class="parting" d={format!("M{from}L{to}")} /> }
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
@@ -227,21 +239,22 @@ fn scaled_frame(page: &Page, size: Frame) -> Option<Frame> {
 /// Collects the messages and timers that the painter animates until the next rendering.
 fn motion(
     page: &Page,
-    run: &Run,
     scene: &Scene,
     moment: &Moment<Active>,
     placement: Placement,
     retries: Vec<(Area, f64)>,
+    rests: &mut Rests,
 ) -> Motion {
+    let session = page.session.borrow();
+    let run = session.run();
     // With reduced motion, messages stay at their resting places during playback too.
     let is_still = page.time.mode.is_still() || prefers_reduced_motion();
-    let flights = flights::on_page(
-        page,
-        moment,
-        scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still),
-    );
+    let mut flights = scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still);
+    if is_still && page.is_sandbox() {
+        rests.keep(run.cluster().now(), &mut flights);
+    }
     Motion {
-        flights,
+        flights: flights::on_page(page, moment, flights),
         retries,
         instant: page.time.instant.clone(),
         is_still,

@@ -7,12 +7,13 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, press};
-use crate::base::{ProcessId, ProcessSet, t};
+use crate::base::{ProcessId, t};
 use crate::history::Run;
 use crate::simulation::{Command, Millis, Setup};
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
+use crate::view::letters::columns;
 
 /// The gap between a process and its label, in pixels.
 const ABOVE: f64 = 20.0;
@@ -34,13 +35,13 @@ pub struct Plan {
     /// The accessible name, which says what clicking the label does.
     name: String,
     action: Action,
-    /// The process that the command affects.
-    process: ProcessId,
+    /// The process that the command affects, unless that is the network.
+    process: Option<ProcessId>,
     /// The area that the label covers.
     pub area: Area,
 }
 
-/// Returns a label for each process's next command, if it fits without covering a process or an area in `written`. The
+/// Returns a label for the next command of each process and of the network, if it fits without covering a process or an area in `written`. The
 /// Messages tab lists all commands. A lesson has no labels, because its captions say what comes next.
 pub fn plans(
     page: &Page,
@@ -56,20 +57,32 @@ pub fn plans(
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster).shortened(frame.shown());
     let is_manual = cluster.is_in_hand();
-    let mut known = ProcessSet::new();
+    let mut known = Vec::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
         // A command without an `entry` is triggered by an event count. It cannot be canceled on its own, so it gets no
         // label and appears only in the list.
-        let Some(process) = command.process().filter(|_| entry.is_some()) else {
-            continue;
-        };
-        // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
-        // about to replace the script's value.
-        if !known.insert(process) || !page.draft(process).is_empty() {
+        let process = command.process();
+        let cuts_links =
+            !is_manual && matches!(command, Command::Partition { .. } | Command::Cut { .. });
+        if entry.is_none() || process.is_none() && !cuts_links {
             continue;
         }
-        let Some(&(Point { x, y }, shape)) = figures.get(usize::from(process.0)) else {
+        // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
+        // about to replace the script's value.
+        if known.contains(&process) || process.is_some_and(|id| !page.draft(id).is_empty()) {
+            continue;
+        }
+        known.push(process);
+        // The network's label stands in a corner on the left, as if it were that of a process as tall as the stage.
+        let middle = Point {
+            x: 0.0,
+            y: frame.height / 2.0,
+        };
+        let network = (middle, Shape::Box(0.0, middle.y - 2.0 * ABOVE));
+        let Some(&(Point { x, y }, shape)) =
+            process.map_or(Some(&network), |id| figures.get(usize::from(id.0)))
+        else {
             continue;
         };
         let action = look.names.doing(command);
@@ -82,7 +95,7 @@ pub fn plans(
         let half = columns(&says) as f64 * CHARACTER / 2.0 + ENDS;
         let beside = |side: f64| Area {
             at: Point {
-                x: within(x, half + 2.0, frame.width - half - 2.0),
+                x: within(x, half + 6.0, frame.width - half - 6.0),
                 y: within(
                     y + side * (shape.half_height() + ABOVE),
                     HALF + 0.5,
@@ -105,9 +118,9 @@ pub fn plans(
             continue;
         };
         plans.push(Plan {
-            name: match is_manual {
-                true => t!("Let {name} {action}", name = look.names.name(process)),
-                false => t!(
+            name: match process {
+                Some(id) if is_manual => t!("Let {name} {action}", name = look.names.name(id)),
+                _ => t!(
                     "Remove from the script: {plan}",
                     plan = timed(&look, command, at)
                 ),
@@ -150,7 +163,7 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
         // Otherwise the SVG element around the label would capture the pointer and swallow the click.
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
-            <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={setup.spec(process).name.to_string()}
+            <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={process.map(|id| setup.spec(id).name.to_string())}
                 aria-label={name} transform={format!("translate({at})")} {onclick} {onkeydown} {onpointerdown}>
                 <rect x={px(-w)} y={px(-h)} width={px(2.0 * w)} height={px(2.0 * h)} rx="12" />
                 <text y="4.5">{ says }</text>
@@ -197,11 +210,4 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
 /// Describes a scripted command with its time.
 fn timed(look: &Look, command: &Command, time: Millis) -> String {
     t!("{plan} at {time} ms", plan = look.names.plan(command))
-}
-
-/// Returns the width of a text in characters, where an East Asian character counts as two.
-fn columns(text: &str) -> usize {
-    text.chars()
-        .map(|it| 1 + usize::from(it >= '\u{2e80}'))
-        .sum()
 }

@@ -77,6 +77,15 @@ pub fn sender<T>(
     Callback::from(move |input| action(input).map_or((), |action| dispatch.dispatch(action)))
 }
 
+/// Ignores all but the first click of a burst, for a button that can appear in the place of the one that was meant.
+pub fn first_click(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            onclick.emit(event);
+        }
+    })
+}
+
 /// A button with an icon. The style sheet decides whether its label is visible.
 pub struct IconButton {
     pub icon: Icon,

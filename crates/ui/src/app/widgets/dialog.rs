@@ -11,7 +11,7 @@ use crate::app::browser::dom::{find, has_focus};
 use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::rich_text::with_label;
 use crate::app::state::{Action, Build, Dialog, DialogAction, Dispatch, Page};
-use crate::app::widgets::buttons::close_button;
+use crate::app::widgets::buttons::{close_button, first_click};
 use crate::app::widgets::icon::{Icon, icon};
 use crate::base::i18n::translate;
 use crate::base::{mark, t};
@@ -179,6 +179,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
         })
     };
     let closes = Callback::from(move |_: MouseEvent| closes());
+    let onmousedown = first_click(outside(closes.clone()));
     let heading = format!("{class}-title");
     html! {
         <>
@@ -191,8 +192,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
                     }
                 </button>
             }
-            // In browsers that support `closedby`, a click outside the dialog closes it.
-            <dialog ref={node} closedby="any" class={classes!("dialog", class.clone())} aria-labelledby={heading.clone()} {onclose}>
+            <dialog ref={node} {onmousedown} class={classes!("dialog", class.clone())} aria-labelledby={heading.clone()} {onclose}>
                 if let Some(content) = &props.content {
                     // The dialog may be inside the page's header, so `role="none"` keeps this from being a second
                     // banner landmark for screen readers.
@@ -205,6 +205,26 @@ fn WithButton(props: &WithButtonProps) -> Html {
             </dialog>
         </>
     }
+}
+
+/// Passes on a press on a dialog's backdrop.
+fn outside(onpress: Callback<MouseEvent>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>() else {
+            return;
+        };
+        let (area, x, y) = (
+            dialog.get_bounding_client_rect(),
+            event.x().into(),
+            event.y().into(),
+        );
+        if !(area.left()..=area.right()).contains(&x) || !(area.top()..=area.bottom()).contains(&y)
+        {
+            // The focus returns to the dialog's button instead.
+            event.prevent_default();
+            onpress.emit(event);
+        }
+    })
 }
 
 /// Opens or closes the `dialog` element `node` to match `open`. On closing, the focus returns to its `opener`.

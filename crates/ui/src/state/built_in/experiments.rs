@@ -376,7 +376,7 @@ impl Page {
             return Err(translate(NO_LEADER));
         };
         scenario.until = end.after(Millis(lease.duration.into()));
-        let why = t!("The stale read needs a lease and a script.").into();
+        let why = t!("A stale read is set up.").into();
         self.begin(
             scenario,
             Some(Change::of_rules(

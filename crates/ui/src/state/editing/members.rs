@@ -16,8 +16,8 @@ use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 use crate::view::seats::waiting;
 
-use crate::state::editing::new_run::Change;
-use crate::state::{Editing, Mode, NoticeAction, Offer, Page, StageItem, Tool};
+use crate::state::editing::new_run::{Change, make_timed};
+use crate::state::{Editing, ManualDelivery, Mode, NoticeAction, Offer, Page, StageItem, Tool};
 
 /// The maximum number of commands that a notice lists as impossible to replay.
 const MAX_LISTED: usize = 3;
@@ -43,6 +43,10 @@ impl Page {
         scenario.setup.extensions.labels = Default::default();
         if std::mem::take(&mut scenario.setup.extensions.is_scripted) {
             scenario.setup.network = Default::default();
+        }
+        // A recorded schedule needs manual delivery, but the user has not asked for it.
+        if self.is_manual() && !self.lists_next_actions() {
+            make_timed(&mut scenario);
         }
         scenario.asked.clear();
         // Drop former members, last first, because each removal shifts the later ids.

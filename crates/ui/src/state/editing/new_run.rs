@@ -64,7 +64,7 @@ pub(in crate::state) fn has_paxos_servers(setup: &Setup) -> bool {
 
 /// Turns the scenario of a run that has left manual delivery into one that is timed from the start. Timers and clients
 /// then act by themselves, so the script loses the actions that took their place.
-fn make_timed(scenario: &mut Scenario) {
+pub(super) fn make_timed(scenario: &mut Scenario) {
     let setup = &mut scenario.setup;
     (setup.network.hand, setup.extensions.is_loopback_off) = (false, false);
     let has_workload = setup.workload.is_some();

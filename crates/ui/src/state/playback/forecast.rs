@@ -34,6 +34,8 @@ pub enum Mark {
     Note,
     /// A crash, a partition, a slow clock or a dropped message.
     Fault,
+    /// A restart, or the end of a partition.
+    Repair,
     /// A value is chosen.
     Choice,
     /// A second value is chosen.
@@ -145,7 +147,13 @@ impl Forecast {
             );
         }
         // Keep only the last `MAX_MARKS` marks of each kind.
-        for kind in [Mark::Note, Mark::Fault, Mark::Choice, Mark::Conflict] {
+        for kind in [
+            Mark::Note,
+            Mark::Fault,
+            Mark::Repair,
+            Mark::Choice,
+            Mark::Conflict,
+        ] {
             let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
             marks.retain(|(its, _)| {
                 excess -= usize::from(*its == kind);
@@ -220,6 +228,7 @@ fn mark(fact: &Fact) -> Option<Mark> {
             why: LossReason::ByHand,
             ..
         } => Some(Mark::Fault),
+        Fact::Restarted { .. } | Fact::Healed { .. } => Some(Mark::Repair),
         _ => None,
     }
 }

@@ -5,4 +5,5 @@ pub(super) mod clock;
 pub(super) mod forecast;
 pub mod log_room;
 pub(super) mod reading_pause;
+pub(super) mod rests;
 pub(super) mod time;

@@ -3,7 +3,7 @@
 
 use crate::history::Run;
 use crate::protocol::Protocol;
-use crate::simulation::{Envelope, Fact, LossReason, Millis};
+use crate::simulation::{Envelope, Fact, LossReason, MessageId, Millis};
 use crate::view::area::Area;
 use crate::view::description::Placement;
 use crate::view::element::Element;
@@ -88,8 +88,13 @@ impl Scene {
         Some(Way { end, ..way })
     }
 
-    /// Draws a cross for each message that was just lost.
-    pub fn crosses<P: Protocol>(&self, placement: Placement, run: &Run<P>) -> Element {
+    /// Draws a cross for each message that was just lost. `shown` returns where a message was shown at a time.
+    pub fn crosses<P: Protocol>(
+        &self,
+        placement: Placement,
+        run: &Run<P>,
+        shown: &dyn Fn(Millis, MessageId) -> Option<Point>,
+    ) -> Element {
         let cluster = run.cluster();
         // In manual delivery a unit of time is a whole action, so only the latest action's losses are recent. When it
         // ends, by a release of all messages, its losses are not.
@@ -97,12 +102,18 @@ impl Scene {
         let recent = run.events().iter().rev().take_while(|event| {
             cluster.now().since(event.at).0 < time && !matches!(event.fact, Fact::AllReleased)
         });
-        let ways = recent.filter_map(|event| match &event.fact {
-            Fact::Lost { envelope, why } => {
-                self.way_until_lost(placement, envelope, (event.at, *why))
-            }
-            _ => None,
+        let points = recent.filter_map(|event| {
+            let Fact::Lost { envelope, why } = &event.fact else {
+                return None;
+            };
+            let end = || {
+                Some(
+                    self.way_until_lost(placement, envelope, (event.at, *why))?
+                        .end,
+                )
+            };
+            shown(event.at, envelope.id).or_else(end)
         });
-        Element::default().with_all(ways.take(MAX_CROSSES).map(|way| cross(way.end, placement)))
+        Element::default().with_all(points.take(MAX_CROSSES).map(|at| cross(at, placement)))
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, Vote, tp};
 use crate::history::{Events, Run, is_fault};
-use crate::protocol::{Invariant, Unfinished};
+use crate::protocol::{Invariant, Kind, Unfinished};
 use crate::simulation::{Cluster, Envelope, Fact, Millis, Names};
 use crate::view::events::sentence;
 use crate::view::gist::Adoption;
@@ -404,7 +404,8 @@ impl Caption<'_> {
     fn drop(&self, envelope: &Envelope) -> Option<Phrase> {
         let (names, cluster) = (self.names, self.names.cluster());
         let proposer = envelope.message.ballot()?.proposer;
-        if proposer != envelope.from && proposer != envelope.to {
+        let is_routine = envelope.message.kind() == Kind::Heartbeat;
+        if is_routine || proposer != envelope.from && proposer != envelope.to {
             return None;
         }
         let message = names.travels(envelope);
@@ -415,8 +416,8 @@ impl Caption<'_> {
             ));
         }
         let quorums = cluster.quorums();
-        let total = quorums.acceptors().len();
-        (quorums.phase1().max(quorums.phase2()) < total)
+        let has_spare = quorums.phase1().max(quorums.phase2()) < quorums.acceptors().len();
+        (has_spare && proposers_with_quorum(cluster).contains(proposer))
             .then(|| tp!("{message} is dropped, but a quorum does not need every acceptor."))
     }
 }

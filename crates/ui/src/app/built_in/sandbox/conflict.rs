@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
-use crate::app::widgets::buttons::press_all;
+use crate::app::widgets::buttons::{first_click, press_all};
 use crate::base::{t, tp};
 use crate::history::Run;
 use crate::view::conflict::conflict;
@@ -25,7 +25,8 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         tp!("{value} from ballot {ballot}")
     });
     let offer = |label: &'static str, class: Option<&'static str>, actions: Vec<Action>| {
-        let onclick = press_all(dispatch, actions).reform(focusing(".controls .primary"));
+        let onclick =
+            first_click(press_all(dispatch, actions).reform(focusing(".controls .primary")));
         html! { <button type="button" {class} {onclick}>{ label }</button> }
     };
     let visit = conflict.cause.as_ref().map(|cause| {

@@ -136,9 +136,9 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         "polite"
     };
     html! {
-        <div class="status explains" role="status" aria-live={live}>
+        <div class="status explains" role="status" aria-live={live} aria-atomic="false">
             <div class="caption">{ caption }</div>
-            <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }<div class="moves">{ suggestions(dispatch, advice.moves) }</div></div>
+            <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }<div class="moves" aria-live="off">{ suggestions(dispatch, advice.moves) }</div></div>
         </div>
     }
 }

@@ -383,7 +383,7 @@ impl Writer {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
-        if self.is_long_vote(area, reach, field) {
+        if self.is_long_vote(reach, field) {
             self.stacked_vote(area, field);
         } else if self.has_tall_slots || needs_two_lines {
             self.two_lines(area, field, changed);
@@ -400,16 +400,12 @@ impl Writer {
         2.0 * slot.w + if self.has_tall_slots { 5.0 } else { 2.0 }
     }
 
-    /// Returns whether a field is a vote whose value and ballot do not fit together.
-    fn is_long_vote(&self, area: Area, reach: f64, field: &Field) -> bool {
-        // A tall slot has the name on a line of its own.
-        let room = match self.has_tall_slots {
-            true => self.line_width(area),
-            false => 2.0 * reach - label_width(&field.name) - LABEL_GAP,
-        };
+    /// Returns whether a field is a vote that gets two lines. In tall slots, all votes do, so that they look alike.
+    fn is_long_vote(&self, reach: f64, field: &Field) -> bool {
+        let room = 2.0 * reach - label_width(&field.name) - LABEL_GAP;
         let is_long = |text: &Phrase| {
             matches!(text.0[..], [Token::Value(_), _, Token::Ballot(..)])
-                && phrase_width(text, self.font_size) > room
+                && (self.has_tall_slots || phrase_width(text, self.font_size) > room)
         };
         field.texts.last().is_some_and(is_long)
     }

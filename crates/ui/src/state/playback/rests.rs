@@ -1,0 +1,41 @@
+//! Keeps the messages of a paused run where they rest while the user breaks things.
+
+use crate::simulation::{MessageId, Millis};
+use crate::view::flights::Flight;
+use crate::view::geometry::Point;
+use crate::view::style::Style;
+
+/// The messages as they were first laid out at the latest pause, sorted by id.
+#[derive(Default)]
+pub struct Rests {
+    time: Millis,
+    flights: Vec<Flight<Style>>,
+}
+
+impl Rests {
+    /// Puts the messages back where they were, if no time has passed and none is new or has another path.
+    pub fn keep(&mut self, time: Millis, flights: &mut [Flight<Style>]) {
+        let known = |flight: &Flight<Style>| {
+            let known = self.find(time, flight.envelope.id)?;
+            let is_same = known.way == flight.way && known.label == flight.label;
+            is_same.then_some((known.pose, known.labelled))
+        };
+        let Some(rests) = flights.iter().map(known).collect::<Option<Vec<_>>>() else {
+            (self.time, self.flights) = (time, flights.to_vec());
+            return;
+        };
+        for (flight, rest) in flights.iter_mut().zip(rests) {
+            (flight.pose, flight.labelled) = rest;
+        }
+    }
+
+    /// Returns where a message was shown at this time, if the run was paused then.
+    pub fn position(&self, time: Millis, id: MessageId) -> Option<Point> {
+        Some(self.find(time, id)?.pose.at)
+    }
+
+    fn find(&self, time: Millis, id: MessageId) -> Option<&Flight<Style>> {
+        let index = self.flights.binary_search_by_key(&id, |it| it.envelope.id);
+        (self.time == time).then_some(&self.flights[index.ok()?])
+    }
+}
