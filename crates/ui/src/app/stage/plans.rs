@@ -60,12 +60,10 @@ pub fn plans(
     let mut known = Vec::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
+        let process = command.process();
         // A command without an `entry` is triggered by an event count. It cannot be canceled on its own, so it gets no
         // label and appears only in the list.
-        let process = command.process();
-        let cuts_links =
-            !is_manual && matches!(command, Command::Partition { .. } | Command::Cut { .. });
-        if entry.is_none() || process.is_none() && !cuts_links {
+        if entry.is_none() || process.is_none() && (is_manual || !cuts_links(command)) {
             continue;
         }
         // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
@@ -74,15 +72,7 @@ pub fn plans(
             continue;
         }
         known.push(process);
-        // The network's label stands in a corner on the left, as if it were that of a process as tall as the stage.
-        let middle = Point {
-            x: 0.0,
-            y: frame.height / 2.0,
-        };
-        let network = (middle, Shape::Box(0.0, middle.y - 2.0 * ABOVE));
-        let Some(&(Point { x, y }, shape)) =
-            process.map_or(Some(&network), |id| figures.get(usize::from(id.0)))
-        else {
+        let Some((Point { x, y }, shape)) = labeled_figure(process, figures, frame) else {
             continue;
         };
         let action = look.names.doing(command);
@@ -135,6 +125,23 @@ pub fn plans(
         });
     }
     plans
+}
+
+fn cuts_links(command: &Command) -> bool {
+    matches!(command, Command::Partition { .. } | Command::Cut { .. })
+}
+
+/// Returns the figure above or below which a label stands. That of the network runs along the stage's left edge.
+fn labeled_figure(
+    process: Option<ProcessId>,
+    figures: &[(Point, Shape)],
+    frame: Frame,
+) -> Option<(Point, Shape)> {
+    let y = frame.height / 2.0;
+    match process {
+        Some(id) => figures.get(usize::from(id.0)).copied(),
+        None => Some((Point { x: 0.0, y }, Shape::Box(0.0, y - 2.0 * ABOVE))),
+    }
 }
 
 /// Draws each label as a button.

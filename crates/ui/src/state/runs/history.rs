@@ -346,6 +346,7 @@ impl Page {
             let run = self.session.borrow().run().id();
             let target = SavedState::Renamed(run, Renaming { id, is, was });
             self.record_edit(what, target);
+            self.stage.selected = None;
         }
     }
 

@@ -119,16 +119,19 @@ pub(crate) fn memberships(quorums: &[PartialQuorum], id: ProcessId) -> f64 {
 }
 
 /// Returns the area of a quorum's sign at the top left corner of a member, beside the signs of the `earlier` quorums.
+/// A narrow card has its name there, so its signs run down its edge.
 pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point, Shape)) -> Area {
     let Area { at, w, h } = Area::around(figure);
     let (left, up) = match figure.1 {
         Shape::Box(..) => (w - SIGN_RADIUS + 2.0, h + 1.0),
         _ => (0.75 * w, 0.75 * h + 4.0),
     };
+    let offset = (2.0 * SIGN_RADIUS + 1.0) * memberships(earlier, id);
+    let (dx, dy) = if h > w { (0.0, offset) } else { (offset, 0.0) };
     Area {
         at: Point {
-            x: at.x - left + (2.0 * SIGN_RADIUS + 1.0) * memberships(earlier, id),
-            y: at.y - up,
+            x: at.x - left + dx,
+            y: at.y - up + dy,
         },
         w: SIGN_RADIUS,
         h: SIGN_RADIUS,

@@ -115,6 +115,7 @@ impl Sequence {
         let delay = Element::default()
             .with(stroke(&["wire", "dotted"], (-6.0, 0.0), (10.0, 0.0)))
             .with(departure(Point { x: -6.0, y: 0.0 }));
+        let has_tail = |row: &Row| matches!(&row.body, Body::Message(it) if it.legs.iter().any(|leg| it.tail_start(leg).is_some()));
         let is_own = |leg: &Leg| leg.from == leg.to && leg.fate == Fate::Arrived;
         let entries = [
             (
@@ -130,7 +131,7 @@ impl Sequence {
             (has(Fate::Lost), cross(ORIGIN), t!("lost")),
             (has(Fate::Waiting), waiting(ORIGIN), t!("not yet arrived")),
             (
-                self.has_leg(&|leg| leg.late_since.is_some()),
+                self.rows.iter().any(has_tail),
                 delay,
                 t!("sent here, then delayed"),
             ),
@@ -404,7 +405,9 @@ impl Painter<'_> {
 
     /// Leads a late leg at the height `y` back to its sending.
     fn tail(&mut self, message: &Message, leg: &Leg, y: f64) {
-        let Some(rows) = leg.late_since else { return };
+        let Some(rows) = message.tail_start(leg) else {
+            return;
+        };
         let sent = Point {
             x: self.x(leg.from),
             y: self.bottoms[rows] + 2.0,
@@ -424,6 +427,16 @@ impl Painter<'_> {
 }
 
 impl Message {
+    /// Returns the number of rows above a leg's tail. Replies that share an arrow are only labeled as late, unless their
+    /// sender has crashed since.
+    fn tail_start(&self, leg: &Leg) -> Option<usize> {
+        let is_shared = self.legs.iter().any(|other| other.from != leg.from);
+        if is_shared && !leg.is_orphan {
+            return None;
+        }
+        leg.late_since
+    }
+
     /// Returns the color of the label and the line. A rejection is red, whatever its ballot.
     fn ink(&self) -> &'static str {
         if self.is_rejection { RED } else { self.color }
