@@ -1,8 +1,11 @@
 // @ts-check
 // Finds, loads and caches the catalogs that the core needs for an export in another language than English.
 
-/** @type {Record<string, () => URL[]>} The files of each language, by tag. script/site/catalogs.mjs fills it in. */
-const FILES = {/* %CATALOGS% */};
+// @ts-expect-error: script/site/scripts.mjs generates it.
+import urls from 'site:catalog-urls';
+
+/** @type {Record<string, () => URL[]>} The files of each language, by tag. */
+const FILES = urls;
 /** The formats for other tools, which are not translated. */
 const ENGLISH_FORMATS = ['itf', 'shiviz', 'tla'];
 

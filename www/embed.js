@@ -6,6 +6,9 @@
 // The element holds a frame with the playground that lies beside this file, and speaks with it by
 // messages (crates/ui/src/app/embed/post.rs says which). It works as a classic script and as a module, loads
 // the frame when it comes near, and lets it play only where it is seen.
+// The build defines TRANSLATIONS: each is a language's tag, an English text and its translation.
+import { themeOf } from '../crates/view/src/export/figure/theme.js';
+
 (() => {
   'use strict';
 
@@ -23,8 +26,6 @@
   /** A frame is scaled down to fit, but not below this. */
   const SMALLEST = 0.4;
   const TITLE = 'Paxos Playground';
-  /** A language's tag, an English text and its translation. script/site/catalogs.mjs fills it in. */
-  const TRANSLATIONS = ['%TRANSLATIONS%'];
   const EVENTS = new Set(['ready', 'event', 'chosen', 'learned', 'violation', 'error']);
 
   /**
@@ -56,9 +57,6 @@
     const tools = controls !== 'full' ? 0 : Math.max(0, 470 - stage) + 110;
     return Math.ceil(stage + legend + story + 59 + tools);
   }
-
-  /** The figures' theme detector. script/site/catalogs.mjs fills it in. */
-  const themeOf = ['%THEME%'];
 
   /** Returns whether a highlighter has added this element to a block: a button, a toolbar or line numbers. */
   function isDecoration(element, style, around) {

@@ -1,5 +1,5 @@
 // @ts-check
-// Loads the reader's language, and translates the front page. index.html imports this for any language but English.
+// Loads the reader's language, and translates the front page. The entry point imports this for any language but English.
 
 import { parts, setCatalog, t } from './i18n.js';
 
@@ -53,6 +53,6 @@ export async function start(tag, download) {
   Object.assign(window, { paxosCatalog: catalog, paxosTranslate: t });
   document.documentElement.lang = tag;
   if (document.readyState === 'loading') await new Promise(then => addEventListener('DOMContentLoaded', then));
-  translate(/** @type {Element} */ (document.getElementById('front')));
+  document.querySelectorAll('#front, .loads').forEach(translate);
   showInSwitch(tag);
 }

@@ -1,8 +1,6 @@
 // @ts-check
+/// <reference types="./build.d.ts" />
 // Supplies what Firefox lacks before version 121. Only browsers without `:has()` load this file.
-
-/** @type {Record<string, string>} The argument of each `:has()` in the styles, by token. script/site/lower.mjs fills it in. */
-const RELATIVES = {/* %HAS% */};
 
 /**
  * Returns the elements that match `:has(relative)`. It starts from the few elements that the argument can match,

@@ -20,7 +20,7 @@
   /** The least time between two questions for a newer build, in milliseconds. */
   const PAUSE = 10_000;
   const root = document.documentElement;
-  const isThere = () => !document.getElementById('playground') || root.dataset.ready === 'true';
+  const isThere = () => !document.getElementById('playground') || root.dataset.ready === 'true' && !root.dataset.download;
 
   async function begin() {
     try {
@@ -70,6 +70,6 @@
       ready.disconnect();
       begin();
     });
-    ready.observe(root, { attributeFilter: ['data-ready'] });
+    ready.observe(root, { attributeFilter: ['data-ready', 'data-download'] });
   });
 })();

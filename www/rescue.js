@@ -129,13 +129,14 @@
       show(panic || message || String(error), error && error.stack);
       return;
     }
-    const place = document.querySelector("#front .loads");
+    const place = document.querySelector(".loads");
     if (place && error?.whileLoading) {
-      place.replaceChildren(t('The playground could not be loaded: {reason}', { reason: error.message }), " ",
-        element("button", { type: "button", click: () => location.reload() }, t('Try again')));
+      place.replaceChildren(element("p", {}, t('The playground could not be loaded: {reason}', { reason: error.message }), " ",
+        element("button", { type: "button", class: "retry" }, t('Try again'))));
       place.setAttribute("role", "alert");
     }
   };
+  window.addEventListener("click", ({ target }) => { if (target.matches?.(".loads .retry")) location.reload(); });
   window.addEventListener("error", (event) => failed(event.error, event.message));
   window.addEventListener("unhandledrejection", (event) => failed(event.reason, String(event.reason)));
 })();

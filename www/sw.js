@@ -1,5 +1,4 @@
-const BUILD = null, FILES = [];
-// The line above is filled in by script/site/offline.mjs after each build: which build this is, and its files, by
+// script/site/offline.mjs defines BUILD and FILES after each build: which build this is, and its files, by
 // their paths below the scope, with the hashes of what is in them.
 //
 // Keeps all files of one build, so that the site works without a network and never mixes two builds.

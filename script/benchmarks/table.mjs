@@ -11,7 +11,7 @@ import { join } from 'node:path';
 
 const DOCUMENT = process.env.BENCHMARKS ?? 'docs/benchmarks.md';
 /** The parts that have no table in the document. For any other, a missing mark is an error. */
-const PRINTED_ONLY = ['simulation', 'linearizability', 'seek', 'wasm', 'opening', 'embeds', 'lighthouse'];
+const PRINTED_ONLY = ['simulation', 'linearizability', 'seek', 'wasm', 'embeds', 'lighthouse'];
 const write = process.argv[2] === '--write';
 const [part, folder] = process.argv.slice(write ? 3 : 2);
 
@@ -68,8 +68,10 @@ const LINES = {
     [/^(.+): (\d+) raw, (\d+) gzip$/, ([, what, raw, gzip]) => row(what, { raw: grouped(raw), 'gzip -9': grouped(gzip) })],
   ],
   opening: [
-    [/^(.+): median (\d+) ms, all: (\d+) .*?(\d+)$/,
-      ([, what, median, fastest, slowest]) => row(`${what}, ten fresh windows`, { 'median, ms': median, 'fastest, ms': fastest, 'slowest, ms': slowest })],
+    [/^(.+): response (\d+), lesson (\d+), interactive (\d+) ms, shift ([\d.]+)$/,
+      ([, what, response, lesson, interactive, shift]) => row(what, {
+        'response, ms': response, 'lesson shown, ms': lesson, 'interactive, ms': interactive, 'layout shift': shift,
+      })],
   ],
   frames: [
     [/^(.+), ([\d ]+) messages in flight: (\d+) frames\/s, script a frame: median ([\d.]+) ms, p95 ([\d.]+) ms, longest ([\d.]+) ms(?:, (\d+) MB)?/,

@@ -1,6 +1,34 @@
-// What trunk calls after each build, one after the other: sw.js knows all files by their hashes, and what
-// is inline has to be final before it is hashed.
+// @ts-check
+// Completes the site after Trunk has built the WebAssembly. Trunk calls this after each build.
 
-for (const step of ['start', 'translation', 'previews', 'lessons', 'locales', 'font', 'lower', 'minify', 'bundle', 'code', 'node', 'policy', 'offline', 'manual/link']) {
-  await import(`./${step}.mjs`);
-}
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { folder } from './folder.mjs';
+import { compileCatalogs } from './locales.mjs';
+import { lowerStyles } from './lower.mjs';
+import { buildNodePackage } from './node.mjs';
+import { renderOpenings } from './openings.mjs';
+import { writePages } from './pages.mjs';
+import { buildScripts } from './scripts.mjs';
+import { MODULES } from './tools.mjs';
+
+const ASSETS = {
+  'inter.woff2': '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2',
+  'quickjs.wasm': '@jitl/quickjs-ng-wasmfile-release-sync/dist/emscripten-module.wasm',
+};
+
+for (const [name, source] of Object.entries(ASSETS)) copyFileSync(join(MODULES, source), join(folder, name));
+const tags = compileCatalogs();
+const { entry, app } = await buildScripts(tags, lowerStyles());
+
+// These run the programs that have just been built.
+buildNodePackage(tags);
+await Promise.all([renderOpenings(app, tags), import('./previews.mjs')]);
+
+writePages(entry, tags);
+
+// Each of these hashes what is final by then. They can also be run on a finished site.
+await import('./policy.mjs');
+await import('./offline.mjs');
+await import('./manual/link.mjs');

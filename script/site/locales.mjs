@@ -1,25 +1,45 @@
 // @ts-check
-// Compiles the catalogs into locales/, and lists their languages in index.html. A wrong placeholder fails the build.
-//
-// node script/site/locales.mjs [FOLDER]
+// Compiles the catalogs into locales/, and gives them to the scripts. A wrong placeholder fails the build.
 
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { setCatalog, t } from '../../www/i18n.js';
 import { folder } from './folder.mjs';
 
-const output = join(folder, 'locales');
-// The site's build sets these for WebAssembly, but this tool runs natively.
-const { CARGO_ENCODED_RUSTFLAGS: _flags, RUSTC_WORKSPACE_WRAPPER: _wrapper, ...env } = process.env;
-const cargo = 'source script/env && native cargo run --quiet --locked -p paxos-locales -- compile "$0"';
-execFileSync('bash', ['-c', cargo, output], { stdio: 'inherit', env });
+/** Compiles the catalogs, and returns the tags of their languages, which exclude English. */
+export function compileCatalogs() {
+  const output = join(folder, 'locales');
+  // The site's build sets these for WebAssembly, but this tool runs natively.
+  const { CARGO_ENCODED_RUSTFLAGS: _flags, RUSTC_WORKSPACE_WRAPPER: _wrapper, ...env } = process.env;
+  const cargo = 'source script/env && native cargo run --quiet --locked -p paxos-locales -- compile "$0"';
+  execFileSync('bash', ['-c', cargo, output], { stdio: 'inherit', env });
+  return [...new Set(readdirSync(output).map(name => name.split('.')[0]))].sort();
+}
 
-// The first tag that matches wins, so `pt-BR` must come before `pt`.
-const tags = [...new Set(['en', ...readdirSync(output).map(name => name.split('.')[0])])].sort().reverse();
-const option = (/** @type {string} */ tag) =>
-  `<option translate="no" value="${tag}" lang="${tag}">${new Intl.DisplayNames(tag, { type: 'language' }).of(tag)}</option>`;
-const options = ['en', ...tags.filter(tag => tag !== 'en').reverse()].map(option).join('');
-const file = join(folder, 'index.html');
-const page = readFileSync(file, 'utf8').replace("['%LANGUAGES%']", JSON.stringify(tags));
-writeFileSync(file, page.replace('<option translate="no">English</option>', options));
+const filesOf = (/** @type {string} */ tag) => ['playground', 'scenarios'].map(it => `locales/${tag}.${it}.txt`);
+
+/** Returns all catalogs of a language as one text. */
+export const catalogOf = (/** @type {string} */ tag) =>
+  filesOf(tag)
+    .map(name => readFileSync(join(folder, name), 'utf8'))
+    .join('');
+
+/** Returns the source of an object that has a function for each tag, which returns the expression `value`. */
+export const tableOf = (/** @type {string[]} */ tags, /** @type {(tag: string) => string} */ value) =>
+  `{ ${tags.map(tag => `'${tag}': () => ${value(tag)}`).join(', ')} }`;
+
+/** Returns the source of a table of each language's URLs. Bundlers recognize a file only in this exact form. */
+export const catalogUrls = (/** @type {string[]} */ tags) =>
+  tableOf(tags, tag => `[${filesOf(tag).map(file => `new URL('${file}', import.meta.url)`)}]`);
+
+/** Returns the tag, text and translation of each message of embed.js, which needs them when nothing else loads. */
+export function embedTranslations(/** @type {string[]} */ tags) {
+  const embed = readFileSync(new URL('../../www/embed.js', import.meta.url), 'utf8');
+  const messages = Array.from(embed.matchAll(/\bt\('([^']+)'/g), ([, text]) => text);
+  return [...tags].reverse().flatMap(tag => {
+    setCatalog(readFileSync(join(folder, filesOf(tag)[0]), 'utf8'));
+    return messages.map(text => [tag.toLowerCase(), text, t(text)]).filter(([, text, own]) => own !== text);
+  });
+}

@@ -1,16 +1,14 @@
 // @ts-check
-// Rewrites the style sheets for the oldest supported browsers and minifies them, and builds what www/legacy.js needs.
+// Rewrites the style sheets for the oldest supported browsers and minifies them.
 // Lightning CSS does most of it, but cannot lower `dvh` or `:has()`.
-//
-// node script/site/lower.mjs [FOLDER]
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
-import { OLDEST, TARGET } from './browsers.mjs';
+import { OLDEST } from './browsers.mjs';
 import { folder } from './folder.mjs';
+import { tool } from './tools.mjs';
 
 /** @type {Record<string, string>} The argument of each `:has()`, by the token that stands for it in `data-has`. */
 const relatives = {};
@@ -44,36 +42,16 @@ function lowerDvh(css) {
   return lowered === css ? css : `${lowered}\n@supports (height: 1dvh) { :root { --dvh: 1dvh; } }`;
 }
 
-/** @param {NodeRequire} require loads a build tool */
-function lower(require) {
+/** Rewrites the style sheets, and returns what www/legacy.js needs to know of them. */
+export function lowerStyles() {
   const targets = Object.fromEntries(Object.entries(OLDEST).map(([name, version]) => [name, version << 16]));
   targets.ios_saf = targets.safari;
   for (const filename of readdirSync(folder).filter(name => name.endsWith('.css'))) {
     const file = join(folder, filename);
     const code = Buffer.from(lowerDvh(lowerHas(readFileSync(file, 'utf8'))));
-    const result = require('lightningcss').transform({ filename, code, targets, minify: true });
+    const result = tool('lightningcss').transform({ filename, code, targets, minify: true });
     if (result.warnings.length) throw new Error(`${filename}: ${JSON.stringify(result.warnings)}`);
     writeFileSync(file, result.code);
   }
-
-  const legacy = join(folder, 'legacy.js');
-  writeFileSync(
-    legacy,
-    readFileSync(legacy, 'utf8').replace('{/* %HAS% */}', () => JSON.stringify(relatives)),
-  );
-
-  require('esbuild').buildSync({
-    entryPoints: [join(folder, 'checker.js')],
-    outfile: join(folder, 'legacy-checker.js'),
-    bundle: true,
-    format: 'iife',
-    target: TARGET,
-    define: { 'import.meta.url': 'self.location.href' },
-    logLevel: 'warning',
-  });
+  return relatives;
 }
-
-const { NPM_BUILD } = process.env;
-if (NPM_BUILD) lower(createRequire(join(NPM_BUILD, 'package.json')));
-else
-  console.log('Skipping support for older browsers: its tools were not found in NPM_BUILD, which script/build sets.');

@@ -1,64 +1,56 @@
 // @ts-check
 // Builds the parts of the npm package that only Node.js runs, and `figure.js`, which the core supplies.
-//
-// node script/site/node.mjs [FOLDER]
 
-import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 
-import './catalogs.mjs';
 import { folder } from './folder.mjs';
+import { catalogOf, tableOf } from './locales.mjs';
+import { MODULES, tool } from './tools.mjs';
 
-const { NPM_BUILD, TRUNK_PROFILE } = process.env;
-const params = { [constants.BROTLI_PARAM_QUALITY]: TRUNK_PROFILE === 'debug' ? 0 : 11 };
+/** @type {(name: string, value: string) => void} */
+const writeModule = (name, value) => writeFileSync(join(folder, 'node', `${name}.cjs`), `module.exports = ${value};\n`);
 
-// www/node/wasm.js says why the WebAssembly also comes as JavaScript. Brotli keeps that second copy small.
-for (const name of ['paxos_core_bg', 'paxos_check_bg', 'paxos_trace_bg', 'paxos_program_bg', 'quickjs']) {
-  // Without NPM_BUILD, script/site/bundle.mjs has not supplied the engine.
-  if (name === 'quickjs' && !existsSync(join(folder, 'quickjs.wasm'))) continue;
-  const base64 = brotliCompressSync(readFileSync(join(folder, `${name}.wasm`)), { params }).toString('base64');
-  const code = `module.exports = require('node:zlib').brotliDecompressSync(Buffer.from("${base64}", 'base64'));\n`;
-  writeFileSync(join(folder, 'node', `${name}.cjs`), code);
+/** @type {(source: string, output: string, options: object) => void} */
+function build(source, output, options) {
+  tool('esbuild').buildSync({
+    entryPoints: [join(folder, source)],
+    outfile: join(folder, output),
+    platform: 'node',
+    target: 'node18',
+    logLevel: 'warning',
+    allowOverwrite: true,
+    ...options,
+  });
 }
 
-if (NPM_BUILD) {
-  const require = createRequire(join(NPM_BUILD, 'package.json'));
-  const options = { platform: 'node', target: 'node18', logLevel: 'warning', allowOverwrite: true };
-  require('esbuild').buildSync({
-    ...options,
-    entryPoints: [join(folder, 'paxos_core.js')],
-    outfile: join(folder, 'node/paxos_core.cjs'),
-    format: 'cjs',
-    // Only the asynchronous loader reads it.
-    define: { 'import.meta.url': 'undefined' },
-  });
-  require('esbuild').buildSync({
-    ...options,
-    entryPoints: [join(folder, 'node/catalogs.js')],
-    outfile: join(folder, 'node/catalogs.cjs'),
-    format: 'cjs',
-    bundle: true,
-    minifyWhitespace: true,
-    external: ['./languages.cjs'],
-    // Only the asynchronous loader reads it.
-    define: { 'import.meta.url': 'undefined' },
-  });
-  const command = join(folder, 'node/cli.js');
-  require('esbuild').buildSync({
-    ...options,
-    entryPoints: [command],
-    outfile: command,
+/** @param {string[]} tags the languages that have a catalog */
+export function buildNodePackage(tags) {
+  // www/node/wasm.js says why the WebAssembly also comes as JavaScript. Brotli keeps that second copy small.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: process.env.TRUNK_PROFILE === 'debug' ? 0 : 11 };
+  for (const name of ['paxos_core_bg', 'paxos_check_bg', 'paxos_trace_bg', 'paxos_program_bg', 'quickjs']) {
+    const base64 = brotliCompressSync(readFileSync(join(folder, `${name}.wasm`)), { params }).toString('base64');
+    writeModule(name, `require('node:zlib').brotliDecompressSync(Buffer.from("${base64}", 'base64'))`);
+  }
+  for (const tag of tags) writeModule(`catalog-${tag}`, JSON.stringify(catalogOf(tag)));
+  writeModule(
+    'languages',
+    tableOf(tags, tag => `require('./catalog-${tag}.cjs')`),
+  );
+
+  // Only the asynchronous loader reads `import.meta.url`.
+  const commonJs = { format: 'cjs', define: { 'import.meta.url': 'undefined' } };
+  // Otherwise comments would name the folders of this machine.
+  const bundled = { bundle: true, minifyWhitespace: true };
+  build('paxos_core.js', 'node/paxos_core.cjs', commonJs);
+  build('node/catalogs.js', 'node/catalogs.cjs', { ...commonJs, ...bundled, external: ['./languages.cjs'] });
+  build('node/cli.js', 'node/cli.js', {
+    ...bundled,
     format: 'esm',
-    bundle: true,
-    // Otherwise comments would name the folders of this machine.
-    minifyWhitespace: true,
     external: ['./catalogs.js', './core.cjs', './files.cjs', './site.cjs', './program.js'],
-    nodePaths: [join(NPM_BUILD, 'node_modules')],
+    nodePaths: [MODULES],
   });
-  chmodSync(command, 0o755);
-  writeFileSync(join(folder, 'figure.js'), require(resolve(folder, 'node/core.cjs'))().Figure.controller());
-} else {
-  console.log('Skipping the plugins and figure previews: esbuild was not found in NPM_BUILD, which script/build sets.');
+  chmodSync(join(folder, 'node/cli.js'), 0o755);
+  writeFileSync(join(folder, 'figure.js'), tool(resolve(folder, 'node/core.cjs'))().Figure.controller());
 }

@@ -5,23 +5,22 @@
 // An address there has to be whole, and the site does not know where it will lie: PAXOS_URL says it. Without
 // it the addresses are relative, which some sites understand and some do not.
 //
-// The pictures are the export of the core that was just built. script/env says where resvg and its letters
-// are; without them there are no cards, as with `trunk build` alone, and no page names one.
+// The pictures are the export of the core that was just built.
 //
 // node script/site/previews.mjs [FOLDER]
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { card, diagram, HEIGHT, light, WIDTH } from './card.mjs';
 import { folder } from './folder.mjs';
 import { scenarioPage, quoted } from './scenario-page.mjs';
+import { scenarios } from './scenarios.mjs';
+import { MODULES, TOOLS, tool } from './tools.mjs';
 
 const PLACE = 'Paxos Playground';
-const source = name => readFileSync(new URL(`../../crates/scenario/src/scenario/${name}`, import.meta.url), 'utf8');
 const read = name => readFileSync(join(folder, name), 'utf8');
 const write = (name, content) => writeFileSync(join(folder, name), content);
 
@@ -76,25 +75,21 @@ function tell(name, image, kind) {
   return { title: plain(title), text: plain(text) };
 }
 
-const { NPM_BUILD, PAXOS_LOOPBACK } = process.env;
+const { PAXOS_LOOPBACK } = process.env;
 
 function artist() {
   // No other site can fetch a card from script/server.
   if (PAXOS_LOOPBACK) return null;
-  if (!NPM_BUILD) {
-    console.log('Skipping preview cards: resvg and DejaVu were not found in NPM_BUILD, which script/build sets.');
-    return null;
-  }
-  const { Resvg } = createRequire(join(NPM_BUILD, 'package.json'))('@resvg/resvg-js');
+  const { Resvg } = tool('@resvg/resvg-js');
   const letters = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansCondensed', 'DejaVuSansCondensed-Bold', 'DejaVuSansMono'];
   const font = {
-    fontFiles: letters.map(name => join(NPM_BUILD, 'node_modules/dejavu-fonts-ttf/ttf', `${name}.ttf`)),
+    fontFiles: letters.map(name => join(MODULES, 'dejavu-fonts-ttf/ttf', `${name}.ttf`)),
     loadSystemFonts: false,
     defaultFontFamily: 'DejaVu Sans',
     monospaceFamily: 'DejaVu Sans Mono',
   };
   // Rendering every card would take a third of each rebuild, and most edits change none.
-  const cache = join(NPM_BUILD, 'cards');
+  const cache = join(TOOLS, 'cards');
   mkdirSync(cache, { recursive: true });
   return svg => {
     const file = join(cache, createHash('sha256').update(JSON.stringify([font, svg])).digest('hex'));
@@ -106,13 +101,6 @@ function artist() {
   };
 }
 const draw = artist();
-
-/** The built-in scenarios, in their order. */
-const [listed] = /^library! \{[^]*?^\}/m.exec(source('library.rs'));
-const scenarios = [...listed.matchAll(/^ +"([\w-]+)"$/gm)].map(([, id]) => {
-  const json = source(`library/${id}.json`);
-  return { json, ...JSON.parse(json) };
-});
 
 const built = name => import(pathToFileURL(resolve(folder, name)));
 const [{ load }, core] = await Promise.all([built('core.js'), built('paxos_core.js')]);
@@ -134,9 +122,6 @@ for (const [index, scenario] of scenarios.entries()) {
   const data = about({ title: `${title} · ${PLACE}`, text, kind: 'article', file: `scenario/${id}.html`, image, below: '../' });
   write(`scenario/${id}.html`, scenarioPage(scenario, data, scenarios[index - 1], scenarios[index + 1]));
 }
-
-// The page asks for a still picture only if there is one.
-write('index.html', read('index.html').replace("['%SCENARIOS%']", JSON.stringify(scenarios.map(({ id }) => id))));
 
 // The article has figures that are in no library.
 for (const [, json] of read('paxos-explained.html').matchAll(/<script type="application\/json">([^]*?)<\/script>/g)) {

@@ -2,8 +2,8 @@
 // Starts the page's build for programs, which index.html loads if the URL has `code`. It gives that page the code editor
 // and the workers; crates/ui/src/app/program/glue.rs is the other end.
 
-// @ts-expect-error: script/site/code.mjs makes it from examples/programs.
-import catalog from 'catalog';
+// @ts-expect-error: script/site/scripts.mjs generates it from examples/programs.
+import catalog from 'site:examples';
 import { CONTRACT } from './contract.js';
 import { Editor, mountStylesIn } from './editor.js';
 import { Remote, modules } from './remote.js';

@@ -120,27 +120,32 @@ fn use_root_attributes(page: &Page) {
     let violation = Page::violation(page.session.borrow().run()).map(|it| it.0);
     let playing = page.time.mode != Mode::Paused;
     let note = page.shown_note(page.session.borrow().run());
+    // The stage measures itself after the first rendering. Wait for the second, because `www/start` then uncovers it.
+    let is_laid_out = use_state_eq(|| false);
+    let setter = is_laid_out.setter();
+    use_effect_with((), move |()| setter.set(true));
     let all = (chosen, learned, violation, playing, note, page.is_loaded());
-    use_effect_with(
-        all,
-        |(chosen, learned, violation, playing, note, is_loaded)| {
-            let Some(root) = root() else { return };
-            let set = |name: &str, value: Option<&str>| {
-                let _ = match value {
-                    Some(value) => root.set_attribute(name, value),
-                    None => root.remove_attribute(name),
-                };
+    use_effect_with(is_laid_out.then_some(all), |all| {
+        let (Some(root), Some((chosen, learned, violation, playing, note, is_loaded))) =
+            (root(), all)
+        else {
+            return;
+        };
+        let set = |name: &str, value: Option<&str>| {
+            let _ = match value {
+                Some(value) => root.set_attribute(name, value),
+                None => root.remove_attribute(name),
             };
-            set("data-chosen", chosen.as_deref());
-            set("data-learned", learned.as_deref());
-            set("data-violation", *violation);
-            set("data-beat", note.map(|note| note.to_string()).as_deref());
-            set(
-                "data-playing",
-                Some(if *playing { "true" } else { "false" }),
-            );
-            // Set this last, because tests wait for it and then read the other attributes.
-            set("data-ready", is_loaded.then_some("true"));
-        },
-    );
+        };
+        set("data-chosen", chosen.as_deref());
+        set("data-learned", learned.as_deref());
+        set("data-violation", *violation);
+        set("data-beat", note.map(|note| note.to_string()).as_deref());
+        set(
+            "data-playing",
+            Some(if *playing { "true" } else { "false" }),
+        );
+        // Set this last, because tests wait for it and then read the other attributes.
+        set("data-ready", is_loaded.then_some("true"));
+    });
 }

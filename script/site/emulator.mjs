@@ -1,0 +1,92 @@
+// @ts-check
+// Runs the app in jsdom. That has no layout, so the caller says how large the measured elements are.
+
+import { tool } from './tools.mjs';
+
+/** The app must come to rest within this many turns of the event loop. */
+const MAX_TURNS = 1_000;
+
+/**
+ * Compiles the app, and returns the function that opens it.
+ * @param {string} bindings the path of its JavaScript
+ * @param {BufferSource} wasm
+ */
+export async function launcher(bindings, wasm) {
+  const { JSDOM, VirtualConsole } = tool('jsdom');
+  const module = await WebAssembly.compile(wasm);
+  const { outputFiles } = tool('esbuild').buildSync({
+    entryPoints: [bindings],
+    bundle: true,
+    write: false,
+    globalName: 'bindings',
+    define: { 'import.meta.url': 'undefined' },
+  });
+
+  /** @param {{ query?: string, door?: string, catalog: string }} visit `door` is pressed on the front page */
+  return async ({ query = '', door, catalog }) => {
+    /** @type {Error[]} */
+    const errors = [];
+    const virtualConsole = new VirtualConsole().on('jsdomError', (/** @type {Error} */ error) => errors.push(error));
+    const options = { url: `https://site.invalid/${query}`, runScripts: 'outside-only', virtualConsole };
+    const { window } = new JSDOM('<div id="playground"></div>', options);
+    if (door) Object.assign(window.document.documentElement.dataset, { front: 'open', door });
+
+    // Timers without a delay run when the caller waits for the app, and the others never.
+    /** @type {Map<number, () => void>} */
+    const timers = new Map();
+    let lastTimer = 0;
+    /** @type {Set<() => void>} */
+    const observers = new Set();
+    let size = { width: 0, height: 0 };
+    Object.assign(window, {
+      paxosCatalog: catalog,
+      WebAssembly,
+      TextEncoder,
+      TextDecoder,
+      matchMedia: () => ({ matches: false }),
+      setTimeout(/** @type {() => void} */ callback, delay = 0) {
+        lastTimer += 1;
+        if (delay === 0) timers.set(lastTimer, callback);
+        return lastTimer;
+      },
+      clearTimeout: (/** @type {number} */ id) => timers.delete(id),
+      ResizeObserver: class {
+        constructor(/** @type {() => void} */ callback) {
+          this.observe = () => observers.add(callback);
+          this.disconnect = () => observers.delete(callback);
+        }
+      },
+    });
+    window.Element.prototype.getBoundingClientRect = () => new window.DOMRect(0, 0, size.width, size.height);
+    window.addEventListener('paxos:panic', (/** @type {CustomEvent} */ { detail }) => errors.push(new Error(detail)));
+
+    async function rest() {
+      for (let turn = 0; turn < MAX_TURNS; turn += 1) {
+        await new Promise(setImmediate);
+        if (errors.length > 0) throw new Error(`the app failed for ${query}`, { cause: errors[0] });
+        if (timers.size === 0) return;
+        for (const id of Array.from(timers.keys())) {
+          const callback = timers.get(id);
+          if (timers.delete(id)) callback?.();
+        }
+      }
+      throw new Error(`the app does not come to rest for ${query}`);
+    }
+
+    await window.eval(`${outputFiles[0].text}; module_or_path => bindings.default({ module_or_path })`)(module);
+    await rest();
+    return {
+      screen: window.document.getElementById('playground'),
+      title: () => /** @type {string} */ (window.document.title),
+      /** Gives the window this width, and every measured element this size. */
+      async resize(/** @type {number} */ width, /** @type {typeof size} */ elements) {
+        window.innerWidth = width;
+        size = elements;
+        window.dispatchEvent(new window.Event('resize'));
+        for (const measure of observers) measure();
+        await rest();
+      },
+      close: () => window.close(),
+    };
+  };
+}

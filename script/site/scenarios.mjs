@@ -1,0 +1,16 @@
+// @ts-check
+// The built-in scenarios, in their order.
+
+import { readFileSync } from 'node:fs';
+
+const source = (/** @type {string} */ name) =>
+  readFileSync(new URL(`../../crates/scenario/src/scenario/${name}`, import.meta.url), 'utf8');
+const [listed = ''] = /^library! \{[^]*?^\}/m.exec(source('library.rs')) ?? [];
+
+/** @type {{ json: string, id: string, title: string, summary: string, lesson?: { question?: string } }[]} */
+export const scenarios = [...listed.matchAll(/^ +"([\w-]+)"$/gm)].map(([, id]) => {
+  const json = source(`library/${id}.json`);
+  return { json, ...JSON.parse(json) };
+});
+
+export const lessons = scenarios.filter(({ lesson }) => lesson?.question).map(({ id }) => id);

@@ -1,0 +1,14 @@
+// The constants that script/site/scripts.mjs defines.
+
+/** The tags of all languages. The first that matches wins, so `pt-BR` precedes `pt`. */
+declare const LANGUAGES: string[];
+/** The ids of the built-in scenarios. */
+declare const SCENARIOS: string[];
+/** The ids of the lessons, in order. */
+declare const LESSONS: string[];
+/** The two executables of the page: the paths of their files, and the uncompressed size of the WebAssembly. */
+declare const EXECUTABLES: Record<'full' | 'embed', { bindings: string; wasm: string; bytes: number }>;
+/** The kinds of window that have an opening of their own, each with its greatest width. */
+declare const WINDOWS: Record<string, number>;
+/** The argument of each `:has()` in the styles, by token. */
+declare const RELATIVES: Record<string, string>;

@@ -1,0 +1,83 @@
+// @ts-check
+// Records what the reader does on an opening, and repeats it in the app.
+
+const CONTROLS = 'button, input, select, [role=button]';
+/** The keys that may be shortcuts of the app. */
+const SHORTCUT = /^(.|Arrow(Left|Right)|Home|End)$/;
+const PLAY = '.controls .primary, .walk .round:not(.previous)';
+const NEXT = '.walk .next';
+
+const nameOf = (/** @type {Element} */ control) =>
+  control.getAttribute('data-process') ?? control.getAttribute('aria-label') ?? control.textContent?.trim();
+
+/** Returns the app's control that has the same name as one of the opening. */
+function counterpart(/** @type {Element} */ app, /** @type {Element} */ control) {
+  const controls = /** @type {HTMLElement[]} */ ([...app.querySelectorAll(CONTROLS)]);
+  return controls.find(other => nameOf(other) === nameOf(control) && other.getClientRects().length > 0);
+}
+
+/**
+ * Starts recording, and returns the function that repeats the input. A control acts once, however often an impatient
+ * reader has pressed it.
+ * @param {HTMLElement} screen
+ * @param {boolean} isPlaying whether Play has been pressed already
+ * @param {AbortSignal} signal ends the recording
+ */
+export function recordInput(screen, isPlaying, signal) {
+  /** @type {Map<unknown, (app: Element) => void>} */
+  const pending = new Map();
+  /** @type {(control: Element | null, repeat: (app: Element) => void, id?: unknown) => void} */
+  const wait = (control, repeat, id = control) => {
+    if (control?.matches('[aria-disabled=true]')) return;
+    control?.setAttribute('aria-busy', 'true');
+    document.documentElement.dataset.waiting = '';
+    pending.set(id, repeat);
+  };
+  const click = (/** @type {Event} */ { target }) => {
+    const control = /** @type {Element} */ (target).closest(CONTROLS);
+    if (!control || control.matches('input, select')) return;
+    wait(control, app => counterpart(app, control)?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+  };
+  const input = (/** @type {Event} */ { target }) => {
+    const field = /** @type {HTMLInputElement} */ (target);
+    wait(field, app => {
+      const own = Object.assign(counterpart(app, field) ?? field, { value: field.value });
+      for (const type of ['input', 'change']) own.dispatchEvent(new Event(type, { bubbles: true }));
+    });
+  };
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    wait(form, app => counterpart(app, form.elements[0])?.closest('form')?.requestSubmit());
+  };
+  const keydown = (/** @type {KeyboardEvent} */ event) => {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    const target = /** @type {Element} */ (event.target);
+    if (ctrlKey || metaKey || altKey || target.matches('input, select')) return;
+    if ((key === ' ' || key === 'Enter') && target.matches(CONTROLS)) {
+      // A real button turns these keys into a click.
+      if (!target.matches('button')) click(event);
+    } else if (SHORTCUT.test(key)) {
+      const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+      const sign = key === ' ' ? PLAY : NEXT;
+      wait([' ', 'n', 'ArrowRight'].includes(key) ? screen.querySelector(sign) : null, press, key);
+    }
+    // The app may be listening already.
+    event.stopPropagation();
+  };
+  screen.addEventListener('click', click, { signal });
+  screen.addEventListener('input', input, { signal });
+  screen.addEventListener('submit', submit, { signal });
+  addEventListener('keydown', keydown, { signal, capture: true });
+  if (isPlaying) wait(screen.querySelector(PLAY), () => {}, 'play');
+  // The front page's button has disappeared with the focus.
+  if (document.documentElement.dataset.door) {
+    /** @type {HTMLElement | null} */ (screen.querySelector(NEXT))?.focus({ preventScroll: true });
+  }
+
+  return (/** @type {Element} */ app, /** @type {Element | null} */ focused) => {
+    delete document.documentElement.dataset.waiting;
+    if (focused && screen.contains(focused)) counterpart(app, focused)?.focus({ preventScroll: true });
+    for (const repeat of pending.values()) repeat(app);
+  };
+}
