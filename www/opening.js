@@ -17,6 +17,8 @@ import { recordInput } from './start/early-input.js';
 /** @typedef {{ title: string, language: string, markup: string, parts: Part[] }} Opening */
 
 const root = document.documentElement;
+/** A part is pinned only if it keeps this share of its width and height. Otherwise it is scaled, and moves later. */
+const MIN_SHARE = 0.75;
 
 /** Returns the parent of each part, which is the room that it has. */
 const roomsOf = (/** @type {Element} */ screen, /** @type {Part[]} */ parts) =>
@@ -33,7 +35,7 @@ function fit(/** @type {Element} */ screen, /** @type {Part[]} */ parts) {
     const { width, height, template, numbers } = fitting ?? sizes[0];
     const values = numbers.split(' ');
     element.outerHTML = templates[template].replaceAll('\t', () => values.shift() ?? '');
-    if (!fitting) {
+    if (!fitting || width < MIN_SHARE * room.width || height < MIN_SHARE * room.height) {
       screen.querySelector('svg.stage')?.setAttribute('viewBox', `0 0 ${width} ${height}`);
       continue;
     }
@@ -46,16 +48,17 @@ function fit(/** @type {Element} */ screen, /** @type {Part[]} */ parts) {
   }
 }
 
-/** Lets the app's parts fill their rooms again once those differ from `sizes`, when the picture would move anyway. */
-function unpinLater(/** @type {Element[]} */ rooms, /** @type {string} */ sizes) {
-  const observer = new ResizeObserver(check);
+/** Lets the app's parts fill their rooms again when the picture changes anyway: for other `sizes`, or another run. */
+function unpinLater(/** @type {Element[]} */ rooms, /** @type {string} */ sizes, /** @type {string} */ title) {
+  const [resizes, retitles] = [new ResizeObserver(check), new MutationObserver(check)];
   function check() {
-    if (rooms.length > 0 && measure(rooms) === sizes) return;
-    observer.disconnect();
+    if (rooms.length > 0 && measure(rooms) === sizes && document.title === title) return;
+    for (const observer of [resizes, retitles]) observer.disconnect();
     // Browsers report a resize inside an observer's callback as a loop.
     setTimeout(() => delete root.dataset.pinned);
   }
-  for (const room of rooms) observer.observe(room);
+  for (const room of rooms) resizes.observe(room);
+  retitles.observe(document.head, { subtree: true, childList: true });
   check();
 }
 
@@ -88,8 +91,9 @@ export function show({ title, language, markup, parts }, isPlaying) {
       const sizes = measure(roomsOf(screen, parts));
       shown.abort();
       screen.remove();
+      for (const animation of app.querySelector('.telling .note')?.getAnimations() ?? []) animation.finish();
       delete root.dataset.opening;
-      unpinLater(roomsOf(app, parts), sizes);
+      unpinLater(roomsOf(app, parts), sizes, title);
       replay?.(app, focused);
     },
   };

@@ -131,9 +131,9 @@
     }
     const place = document.querySelector(".loads");
     if (place && error?.whileLoading) {
-      place.replaceChildren(element("p", {}, t('The playground could not be loaded: {reason}', { reason: error.message }), " ",
+      place.replaceChildren(element("p", { role: "alert" }, t('The playground could not be loaded: {reason}', { reason: error.message }), " ",
         element("button", { type: "button", class: "retry" }, t('Try again'))));
-      place.setAttribute("role", "alert");
+      place.classList.add("failed");
     }
   };
   window.addEventListener("click", ({ target }) => { if (target.matches?.(".loads .retry")) location.reload(); });

@@ -29,6 +29,7 @@ export const DOWNLOADS = [
     files: /^((rescue|offline|sw)\.js|index\.html|icon\.svg)$/,
   },
   FIRST_VISIT,
+  { what: 'the opening of a lesson on a phone', files: /^(opening\.js|openings\/en\/late-proposer\.phone\.json)$/ },
   { what: 'the font, which nothing waits for', files: /^inter\.woff2$/, budget: 50_000 },
   { what: 'on first interaction: the playground', files: /^playground-[0-9a-f]+(\.js|_bg\.wasm)$/, budget: 1_100_000 },
   {

@@ -3,6 +3,8 @@
 
 import { tool } from './tools.mjs';
 
+/** @typedef {{ width: number, height: number }} Size */
+
 /** The app must come to rest within this many turns of the event loop. */
 const MAX_TURNS = 1_000;
 
@@ -37,13 +39,15 @@ export async function launcher(bindings, wasm) {
     let lastTimer = 0;
     /** @type {Set<() => void>} */
     const observers = new Set();
-    let size = { width: 0, height: 0 };
+    /** @type {(element: Element) => Size} */
+    let sizeOf = () => ({ width: 0, height: 0 });
     Object.assign(window, {
       paxosCatalog: catalog,
       WebAssembly,
       TextEncoder,
       TextDecoder,
-      matchMedia: () => ({ matches: false }),
+      // No frame is ever drawn, so the sandbox's cards must not glide to their places.
+      matchMedia: (/** @type {string} */ media) => ({ matches: !door && media.includes('reduced-motion') }),
       setTimeout(/** @type {() => void} */ callback, delay = 0) {
         lastTimer += 1;
         if (delay === 0) timers.set(lastTimer, callback);
@@ -57,7 +61,9 @@ export async function launcher(bindings, wasm) {
         }
       },
     });
-    window.Element.prototype.getBoundingClientRect = () => new window.DOMRect(0, 0, size.width, size.height);
+    window.Element.prototype.getBoundingClientRect = function () {
+      return window.DOMRect.fromRect(sizeOf(this));
+    };
     window.addEventListener('paxos:panic', (/** @type {CustomEvent} */ { detail }) => errors.push(new Error(detail)));
 
     async function rest() {
@@ -78,10 +84,10 @@ export async function launcher(bindings, wasm) {
     return {
       screen: window.document.getElementById('playground'),
       title: () => /** @type {string} */ (window.document.title),
-      /** Gives the window this width, and every measured element this size. */
-      async resize(/** @type {number} */ width, /** @type {typeof size} */ elements) {
+      /** Gives the window this width, and each measured element its size. */
+      async resize(/** @type {number} */ width, /** @type {typeof sizeOf} */ elements) {
         window.innerWidth = width;
-        size = elements;
+        sizeOf = elements;
         window.dispatchEvent(new window.Event('resize'));
         for (const measure of observers) measure();
         await rest();

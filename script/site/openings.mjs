@@ -16,15 +16,17 @@ import { lessons } from './scenarios.mjs';
  * The app's layout changes at a width of 860 pixels.
  */
 export const WINDOWS = [
-  { name: 'phone', widest: 520, widths: [320, 360, 390, 412], heights: [180, 230, 290, 330, 370, 410, 460, 520] },
-  { name: 'tablet', widest: 860, widths: [340, 440, 520, 630, 740, 820], heights: [200, 280, 380, 480, 600, 740] },
+  { name: 'phone', widest: 520, widths: [320, 360, 375, 390, 412], heights: [240, 285, 320, 345, 375, 405, 445, 500] },
+  { name: 'tablet', widest: 860, widths: [420, 520, 630, 740, 820], heights: [160, 190, 250, 380, 480, 600, 700] },
   {
     name: 'desktop',
     widest: 100_000,
-    widths: [270, 380, 480, 570, 660, 780, 910, 1070, 1300, 1550],
-    heights: [240, 380, 470, 560, 660, 780, 920],
+    widths: [480, 570, 640, 760, 890, 980, 1050, 1300, 1530, 2100],
+    heights: [380, 470, 520, 620, 780, 950],
   },
 ];
+/** No window gives a part a greater ratio of width to height, or of height to width. */
+const MAX_RATIO = 3.3;
 
 /** The elements whose content depends on their size, outer ones first. `inner` is what another part supplies. */
 const PARTS = [
@@ -32,15 +34,24 @@ const PARTS = [
   { name: 'canvas', selector: '.canvas', inner: ':not(*)' },
 ];
 /** What the sandbox's frame leaves out, because it belongs to a run. */
-const RUN = '.theatre > *, .side, .in-flight, .summary > *, .opens-scenarios > *, .track text, .time';
+const RUN = '.theatre > *, .side, .in-flight, .summary > *, .opens-scenarios > *, .track text';
 
 /** @typedef {Awaited<ReturnType<Awaited<ReturnType<typeof launcher>>>>} App */
 
-/** Returns the sizes of a kind of window, from the smallest area. A development build has only a few. */
+/** Returns the sizes of a kind of window. A development build has only a few. */
 function sizesOf(/** @type {typeof WINDOWS[number]} */ { widths, heights }) {
-  const some = (/** @type {number[]} */ all) => (process.env.TRUNK_PROFILE === 'debug' ? [all[0], all[2]] : all);
-  const sizes = some(widths).flatMap(width => some(heights).map(height => ({ width, height })));
-  return sizes.sort((one, other) => one.width * one.height - other.width * other.height);
+  const some = (/** @type {number[]} */ all) =>
+    all.filter((_, index) => process.env.TRUNK_PROFILE !== 'debug' || index % 3 === 0);
+  const all = some(widths).flatMap(width => some(heights).map(height => ({ width, height })));
+  return all.filter(({ width, height }) => Math.max(width / height, height / width) <= MAX_RATIO);
+}
+
+/** Returns the size of an element, given that of the outermost part. styles/log.css divides a log's stage like this. */
+function sizeOf(/** @type {Element} */ element, /** @type {import('./emulator.mjs').Size} */ { width, height }) {
+  const log = element.parentElement?.closest('.log-stage');
+  if (!log) return { width, height };
+  const share = (/** @type {number} */ length) => Math.floor(0.53 * length);
+  return log.matches('.stacked') ? { width, height: share(height) } : { width: share(width), height };
 }
 
 /** Returns a copy of an element, without the elements that match `omitted`. */
@@ -75,7 +86,7 @@ function pack(/** @type {{ width: number, height: number, markup: string }[]} */
     const numbers = split[own].filter((_, index) => varies[index]).join(' ');
     return { width, height, template: templates.indexOf(template), numbers };
   });
-  return { templates, sizes };
+  return { templates, sizes: sizes.sort((one, other) => one.width * one.height - other.width * other.height) };
 }
 
 /** @type {(app: App, window: typeof WINDOWS[number]) => Promise<object>} */
@@ -84,9 +95,11 @@ async function screen(app, window) {
   /** @type {Parameters<typeof pack>[0][]} */
   const renderings = present.map(() => []);
   for (const size of sizesOf(window)) {
-    await app.resize(window.widest, size);
     for (const [index, { selector, inner }] of present.entries()) {
-      renderings[index].push({ ...size, markup: copyOf(app.screen.querySelector(selector), inner).outerHTML });
+      // Each part may change the size of the next.
+      await app.resize(window.widest, element => sizeOf(element, size));
+      const element = app.screen.querySelector(selector);
+      renderings[index].push({ ...sizeOf(element, size), markup: copyOf(element, inner).outerHTML });
     }
   }
   const parts = present.map(({ name, selector }, index) => ({ name, selector, ...pack(renderings[index]) }));
@@ -95,7 +108,7 @@ async function screen(app, window) {
 
 /** @type {(app: App, window: typeof WINDOWS[number]) => Promise<object>} */
 async function frame(app, window) {
-  await app.resize(window.widest, sizesOf(window)[0]);
+  await app.resize(window.widest, () => sizesOf(window)[0]);
   return { title: app.title(), markup: copyOf(app.screen, RUN).innerHTML, parts: [] };
 }
 

@@ -10,7 +10,7 @@ import { showStill } from './embed-still.js';
 import { applyTheme, loadFont } from './look.js';
 import { chooseLanguage } from './language.js';
 import { openFrontPage } from './front-page.js';
-import { loadOpening, openingForUrl } from './openings.js';
+import { showOpening } from './openings.js';
 
 /** Follows the name that www/embed.js has given this frame, if the host has redirected it and dropped the query. */
 function restoreQuery() {
@@ -64,11 +64,9 @@ async function main() {
     await Promise.all([download(), legacy]);
     opening = await front.leave();
   } else {
-    const name = isCached() ? undefined : openingForUrl();
     // Text goes first, because on a slow line it would share the bandwidth with the WebAssembly.
-    const show = name && (await loadOpening(name, language));
+    opening = isCached() ? undefined : await showOpening(language, legacy);
     await legacy;
-    opening = show ? await show() : undefined;
     await painted();
   }
   await start(opening);

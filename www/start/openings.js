@@ -2,7 +2,7 @@
 /// <reference types="../build.d.ts" />
 // Finds and downloads the opening for a URL. script/site/openings.mjs renders them, and www/opening.js shows one.
 
-import { domReady, parameters } from './dom.js';
+import { domReady, parameters, root } from './dom.js';
 import { settleFont } from './look.js';
 
 /** @typedef {ReturnType<typeof import('../opening.js').show>} Shown */
@@ -13,7 +13,7 @@ const OTHER_SCREENS = ['embed', 'goal', 'compare', 'present', 'predict', 'view']
 const PATIENCE = 4_000;
 
 /** Returns the name of the opening that looks like the app's first screen, if there is one. */
-export function openingForUrl() {
+function openingForUrl() {
   if (parent !== window || OTHER_SCREENS.some(name => parameters.has(name))) return undefined;
   const id = parameters.getAll('scenario').at(-1) ?? '';
   // After a reload, the app returns to where the reader was.
@@ -49,4 +49,18 @@ export async function loadOpening(name, language) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Shows the opening that the URL has, if any.
+ * @param {string} language
+ * @param {Promise<unknown> | undefined} legacy resolves once an older browser can apply the styles
+ */
+export async function showOpening(language, legacy) {
+  const name = openingForUrl();
+  if (!name) return undefined;
+  root.dataset.opening = 'coming';
+  const [show] = await Promise.all([loadOpening(name, language), legacy]);
+  if (!show) delete root.dataset.opening;
+  return show?.();
 }

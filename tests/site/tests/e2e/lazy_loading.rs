@@ -1,4 +1,4 @@
-//! Tests lazy loading: what a first visit downloads, and the WebAssembly that loads at the first interaction.
+//! Tests lazy loading: what a first visit downloads, and the WebAssembly that follows it.
 
 use std::fs;
 use std::process::Command;
@@ -55,22 +55,12 @@ async fn wait_for_load_error(page: &Page) {
 fn a_first_visit_is_within_its_budget() {
     browser_test(async |page| {
         page.open_front_page().await;
-        // Wait for the downloads to end. Ignore the service worker, which only WebKit lists as a resource, and the
-        // icon, which may load late or not be listed. Both are added to the list below.
-        page.assert_stable(
-            "the list of fetched files",
-            Duration::from_secs(1),
-            async |page| {
-                let mut files = fetched(page).await;
-                files.retain(|name| name != "sw.js" && name != "icon.svg");
-                files
-            },
-        )
-        .await;
+        page.wait_until("the app is fetched ahead", has_wasm).await;
         let mut files = fetched(&page).await;
-        assert!(!files.contains(&wasm_file()), "{files:?}");
-        // Nothing waits for the font, which has a budget of its own.
-        files.retain(|name| name != "inter.woff2");
+        // Nothing waits for the font, nor for what is fetched ahead after the first paint. They have their own budgets.
+        let ahead = ["inter.woff2", "playground-", "opening"];
+        files.retain(|name| !ahead.iter().any(|start| name.starts_with(start)));
+        // Only WebKit lists the service worker as a resource, and the icon may load late or not be listed.
         files.extend(["index.html", "icon.svg", "sw.js"].map(Into::into));
         files.sort();
         files.dedup();
@@ -89,7 +79,6 @@ fn a_first_visit_is_within_its_budget() {
 fn the_first_click_and_the_first_key_are_not_lost() {
     browser_test(async |page| {
         page.open_front_page().await;
-        assert!(!has_wasm(&page).await);
         page.press_key(" ").await;
         page.wait_until("playback has started", async |page| {
             page.state().await.time > 0.0

@@ -50,6 +50,7 @@ mod network_faults;
 mod notes_and_challenges;
 mod offline;
 mod older_browsers;
+mod openings;
 mod page_load;
 mod panels;
 mod playback;

@@ -190,11 +190,7 @@ pub async fn with_script(page: &Page, script: &str) -> Page {
     let host = Host::serve().await;
     host.write("hurt.js", script);
     host.edit("index.html", |text| {
-        text.replacen(
-            "<script src=",
-            "<script src=\"./hurt.js\"></script><script src=",
-            1,
-        )
+        text.replacen("<script", "<script src=\"./hurt.js\"></script><script", 1)
     });
     page.on_host(&host)
 }
