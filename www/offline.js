@@ -20,7 +20,9 @@
   /** The least time between two questions for a newer build, in milliseconds. */
   const PAUSE = 10_000;
   const root = document.documentElement;
-  const isThere = () => !document.getElementById('playground') || root.dataset.ready === 'true' && !root.dataset.download;
+  // The worker downloads the whole site, so an article is `ready` only once its reader has run some WebAssembly.
+  const isCachedArticle = () => !document.getElementById('playground') && serviceWorker.controller;
+  const isThere = () => isCachedArticle() || root.dataset.ready === 'true' && !root.dataset.download;
 
   async function begin() {
     try {

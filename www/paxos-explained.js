@@ -6,14 +6,36 @@ const all = (what, within = document) => within.querySelectorAll(what);
 /** Shows numbers in a line that has a place for each. */
 const count = (line, ...numbers) => all('b', line).forEach((place, i) => { place.textContent = numbers[i]; });
 const whole = number => number.toLocaleString('en');
-/** Does something with a figure once it can be asked. One that does not load says so itself. */
-const ask = what => customElements.whenDefined('paxos-playground').then(what).catch(() => {});
+/** Lets offline.js cache the site, which a reader who only reads does not download. */
+const allowCaching = () => { document.documentElement.dataset.ready = 'true'; };
+
+/** Returns a function that shows a notice on a figure until the latest promise that it was given has settled. */
+function waitingNotice(figure) {
+  const notice = figure.appendChild(Object.assign(document.createElement('p'), { className: 'waiting' }));
+  notice.setAttribute('role', 'status');
+  let latest;
+  return async promise => {
+    latest = promise;
+    // A loaded player answers sooner than this.
+    const timer = setTimeout(() => { if (latest === promise) notice.textContent = 'Loading the playground…'; }, 100);
+    // A player that does not load says so itself.
+    await promise.catch(() => {});
+    clearTimeout(timer);
+    if (latest === promise) notice.textContent = '';
+  };
+}
 
 /** The first figure: what the reader does to it, and what comes of that. */
 function attack(figure) {
-  const cluster = find('paxos-playground', figure);
+  const waitFor = waitingNotice(figure);
+  let queue = Promise.resolve();
   const seen = { crashed: new Set(), lost: new Set(), chosen: new Set() };
-  cluster.addEventListener('paxos:event', ({ detail: { event, at, text, value } }) => {
+  figure.addEventListener('paxos:ready', () => {
+    for (const set of Object.values(seen)) set.clear();
+    count(find('.tally', figure), 0, 0, 0);
+    figure.classList.add('counting');
+  });
+  figure.addEventListener('paxos:event', ({ detail: { event, at, text, value } }) => {
     // What is gone back over is told again.
     seen[event]?.add(value ?? at + text);
     count(find('.tally', figure), seen.crashed.size, seen.lost.size, `${seen.chosen.size}${[...seen.chosen].map(it => ` “${it}”`)}`);
@@ -28,33 +50,32 @@ function attack(figure) {
   };
   find('.acts', figure).addEventListener('click', ({ target }) => {
     const act = harm[target.name];
-    if (act) ask(async () => {
+    if (!act) return;
+    // Presses that come while the player loads are applied in order.
+    queue = queue.catch(() => {}).then(async () => {
+      const cluster = await find('paxos-figure', figure).goLive();
+      if (!cluster) return;
       const state = await cluster.state();
       for (const command of act(state)) await cluster.do(command);
       // There is always somebody who tries again.
       if (state.over) await cluster.do({ do: 'propose', process: 'Q', value: 'World' });
       await cluster.play();
     });
+    waitFor(queue);
   });
-  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) cluster.setAttribute('autoplay', '');
-  // The playground is much to load for who only opens the page: it comes with the reader's first move.
-  for (const move of ['pointermove', 'pointerdown', 'keydown', 'scroll']) {
-    addEventListener(move, () => { cluster.hidden = false; }, { once: true, passive: true });
-  }
-  cluster.addEventListener('paxos:ready', () => find('img', figure)?.remove());
 }
 
 /** A figure beside its text goes to the moment of the paragraph that is read, until the reader takes it in hand. */
 function lead(told) {
   const figure = find('figure', told);
-  let cluster = find('paxos-playground', figure);
+  const player = find('paxos-figure', figure);
   const follows = find('.follows input', figure);
   const steps = [...find('.beats', told).children];
-  let here, soon;
+  let here = null, soon;
   const go = () => {
     clearTimeout(soon);
     // Whoever scrolls past is not followed at every step.
-    soon = setTimeout(() => follows.checked && here && ask(() => cluster.seek(here.dataset.at)), 150);
+    soon = setTimeout(() => follows.checked && player.seek(Number((here ?? steps[0]).dataset.at)), 150);
   };
   const read = () => {
     const { top, bottom } = told.getBoundingClientRect();
@@ -68,27 +89,31 @@ function lead(told) {
     go();
   };
   addEventListener('scroll', read, { passive: true });
-  // All that is heard of a click into a frame.
-  addEventListener('blur', () => setTimeout(() => {
-    if (document.activeElement === cluster) follows.checked = false;
-  }));
-  follows.addEventListener('change', () => {
-    if (!follows.checked) return;
-    // The reader may have changed what happens in this one.
-    const fresh = cluster.cloneNode(true);
-    cluster.replaceWith(fresh);
-    cluster = fresh;
-    go();
-  });
+  // A figure that follows the text does not start by itself.
+  if (getComputedStyle(figure).position === 'sticky') go();
+  player.addEventListener('click', () => { follows.checked = false; });
+  player.addEventListener('keydown', ({ key }) => {
+    if (/^(Arrow|Home|End)/.test(key)) follows.checked = false;
+  }, { capture: true });
+  follows.addEventListener('change', go);
 }
 
 /** A rule that is switched off is compared with itself. The quorums are no rule: there it is a link to two runs. */
-function rule({ target }) {
-  const cluster = find('paxos-playground', target.closest('figure'));
-  const [one, other] = target.value.split('~');
-  if (other) cluster.setAttribute('link', target.checked ? one : target.value);
-  else if (target.checked) cluster.removeAttribute('compare');
-  else cluster.setAttribute('compare', one);
+function rule(figure) {
+  const [input, still, cluster] = ['input', '.paxos-figure', 'paxos-playground'].map(it => find(it, figure));
+  const waitFor = waitingNotice(figure);
+  const isLink = input.value.includes('~');
+  if (isLink) cluster.replaceChildren();
+  const show = () => {
+    const attribute = isLink ? 'link' : 'compare';
+    [still.hidden, cluster.hidden] = [!input.checked, input.checked];
+    if (input.checked) cluster.removeAttribute(attribute);
+    else cluster.setAttribute(attribute, input.value);
+    waitFor(input.checked ? Promise.resolve() : customElements.whenDefined('paxos-playground').then(() => cluster.state()));
+  };
+  input.addEventListener('change', show);
+  // The reader may have been faster than this script.
+  if (!input.checked) show();
 }
 
 /** What came out of a check, in a sentence: `wrong` is what it looked for, and `right` is said if there is none. */
@@ -125,6 +150,7 @@ function checks(form) {
       signal: running.signal,
     }, tell);
     tell(result);
+    allowCaching();
     [said.className, said.textContent] = verdict(result, rule.wrong ?? form.rule.dataset.wrong, form.dataset.right);
     said.classList.add('verdict');
     steps.append(...result.trace.map(({ says }) => Object.assign(document.createElement('li'), { textContent: says })));
@@ -142,7 +168,8 @@ function checks(form) {
     event.preventDefault();
     if (running) return running.abort();
     running = new AbortController();
-    said.textContent = '';
+    said.className = 'verdict';
+    said.textContent = 'Checking…';
     steps.hidden = true;
     for (const old of [steps, played]) old.replaceChildren();
     button.textContent = 'Stop';
@@ -153,7 +180,8 @@ function checks(form) {
   });
 }
 
+addEventListener('paxos:ready', allowCaching);
 all('#attack').forEach(attack);
 all('.told').forEach(lead);
-for (const one of all('.ruled input')) one.addEventListener('change', rule);
+all('.ruled').forEach(rule);
 all('.check').forEach(checks);

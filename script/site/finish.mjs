@@ -4,6 +4,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { renderArticles } from './articles.mjs';
 import { folder } from './folder.mjs';
 import { compileCatalogs } from './locales.mjs';
 import { lowerStyles } from './lower.mjs';
@@ -24,6 +25,7 @@ const { entry, app } = await buildScripts(tags, lowerStyles());
 
 // These run the programs that have just been built.
 buildNodePackage(tags);
+renderArticles();
 await Promise.all([renderOpenings(app, tags), import('./previews.mjs')]);
 
 writePages(entry, tags);

@@ -14,7 +14,7 @@ const hash = (algorithm, content, encoding) => createHash(algorithm).update(cont
 
 /** No page of the playground asks for these: they are for who takes the files, for other sites, and the manual. */
 const LEFT = /^sw\.js$|\.d\.ts$|\.md$|^package\.json$|\.schema\.json$|^LICENSE|\.png$|^(scenario|openings|node|manual)\/|^program|^paxos_program\.js$/;
-/** The articles have pictures of some scenarios for where a figure cannot be. */
+/** The articles show the pictures of some scenarios. */
 const articles = ['paxos-explained.html', 'paxos-log.html'].map(name => readFileSync(join(folder, name), 'utf8'));
 const isShown = name => name.endsWith('.svg') && articles.some(article => article.includes(name));
 const names = readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -123,11 +123,6 @@ for (const [index, scenario] of scenarios.entries()) {
   write(`scenario/${id}.html`, scenarioPage(scenario, data, scenarios[index - 1], scenarios[index + 1]));
 }
 
-// The article has figures that are in no library.
-for (const [, json] of read('paxos-explained.html').matchAll(/<script type="application\/json">([^]*?)<\/script>/g)) {
-  write(`scenario/${JSON.parse(json).id}.svg`, light(core.brief_picture(json) ?? core.picture(json)));
-}
-
 for (const [name, image, kind] of [['index.html', 'preview.png', 'website'], ['paxos-explained.html', 'preview-article.png', 'article'], ['paxos-log.html', 'preview-log.png', 'article']]) {
   const { title, text } = tell(name, draw && image, kind);
   // A picture of its own, on the cards' ground.

@@ -1,12 +1,14 @@
 // @ts-check
 // Builds the manual: the pages that docs/README.md lists, and a page for each file or folder that they link to.
 //
-// node script/site/manual/build.mjs OUTPUT    script/manual calls it
+// node script/site/manual/build.mjs OUTPUT [SITE]    script/manual calls it
 
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, extname, join, relative } from 'node:path';
+
+import { writeFigure } from '../figures.mjs';
 
 const HERE = 'script/site/manual';
 const INDEX = 'docs/README.md';
@@ -19,7 +21,7 @@ const LINK = /^ *```[^]*?^ *```|`[^`\n]*`|(?<=\]\()([^)#:]+)(?=[)#])/gm;
 /** mdBook's highlighter warns about a language that it does not know. */
 const HIGHLIGHTED = /^(js|json|rs|ts|yml)$/;
 
-const [output] = process.argv.slice(2);
+const [output, site] = process.argv.slice(2);
 const book = fs.mkdtempSync(join(tmpdir(), 'paxos-manual-'));
 process.on('exit', () => fs.rmSync(book, { recursive: true }));
 
@@ -62,12 +64,21 @@ function resolve(/** @type {string} */ page, /** @type {string} */ link) {
   return filePageName(path);
 }
 
-/** A player hides its text script, so the manual shows the script first. */
-const withPlayers = (/** @type {string} */ text) =>
-  text.replace(/^```paxos\n([^]*?)^```$/gm, (_, script) => {
-    const escaped = script.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-    return `\`\`\`text\n${script}\`\`\`\n\n<pre class="paxos">${escaped}</pre>`;
-  });
+/** Returns the markup of a figure. Only a built site can render one, so script/server's manual has live players. */
+function figure(/** @type {string} */ source, /** @type {string} */ file) {
+  if (!site) return `<pre class="paxos">${source.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</pre>`;
+  return writeFigure(source, { site, pages: join(book, 'src'), playground: '../', file });
+}
+
+/** A figure hides its text script, so the manual shows the script first. Pages that demonstrate an embed keep it. */
+function withFigures(/** @type {string} */ page, /** @type {string} */ text) {
+  const embed = /^<paxos-playground scenario="([\w-]+)">[^]*?<\/paxos-playground>/m;
+  return (page === INDEX ? text.replace(embed, (_, id) => figure(id, page)) : text)
+    .replace(/^````[^]*?^````$|^```paxos\n([^]*?)^```$/gm, (block, script) =>
+      script ? `\`\`\`text\n${script}\`\`\`\n\n${figure(script, page)}` : block,
+    )
+    .replace('<div class="paxos-figure">', '<script src="../figure.js"></script>\n\n$&');
+}
 
 /** Shows a file, or all files of a folder. Hosts would offer most of them only as downloads. */
 function filePage(/** @type {string} */ path) {
@@ -85,7 +96,8 @@ fs.cpSync(HERE, book, { recursive: true });
 fs.copyFileSync('www/icon.svg', join(book, 'theme/favicon.svg'));
 fs.mkdirSync(join(book, 'src/files'), { recursive: true });
 for (const page of pages) {
-  write(pageName(page), withPlayers(read(page).replace(LINK, (code, link) => (link ? resolve(page, link) : code))));
+  const text = read(page).replace(LINK, (code, link) => (link ? resolve(page, link) : code));
+  write(pageName(page), withFigures(page, text));
 }
 for (const path of linkedFiles) write(filePageName(path), filePage(path));
 write(

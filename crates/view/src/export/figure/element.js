@@ -71,6 +71,10 @@ class PaxosFigure extends HTMLElement {
   #layout;
   /** @type {AbortController | undefined} Set while the figure is near the viewport. */
   #near;
+  /** @type {Promise<void> | undefined} */
+  #loading;
+  /** @type {Promise<HTMLElement | undefined> | undefined} */
+  #live;
   /** @type {{ disconnect(): void }[]} */
   #observers = [];
   #resume = () => this.#player.resume();
@@ -83,7 +87,9 @@ class PaxosFigure extends HTMLElement {
     this.#player = new Player(this.#find, this.#say, caption => followListing(this.parentElement, caption));
     // The probe inherits the page's color, so it sees every switch of that.
     this.#find('.probe').addEventListener('transitionend', this.#onThemeSwitch);
-    this.#find('.try').onclick = () => this.#goLive();
+    this.#find('.try').onclick = async () => {
+      if (await this.goLive()) this.#find('.leave').focus({ preventScroll: true });
+    };
     this.#find('.leave').onclick = () => {
       this.#endLive();
       this.#find('.try').focus();
@@ -140,6 +146,25 @@ class PaxosFigure extends HTMLElement {
     if (wasNear) this.#load();
   }
 
+  /** The time of the run's last event that is shown, in milliseconds. */
+  get time() {
+    return this.#player.runTime;
+  }
+
+  /** Pauses at a time of the run, in milliseconds, and closes the live player. */
+  seek(/** @type {number} */ time) {
+    this.#endLive();
+    this.#player.seek(time);
+  }
+
+  /** Does what *Try it* does. Resolves to the live player, or to undefined if that did not load. */
+  async goLive() {
+    await this.#load();
+    const live = await (this.#live ??= this.#startLive());
+    if (!this.#find('paxos-playground')) this.#live = undefined;
+    return live;
+  }
+
   #relabel() {
     const [find, say] = [this.#find, this.#say];
     this.#labels = JSON.parse(this.dataset.labels || '{}');
@@ -153,8 +178,11 @@ class PaxosFigure extends HTMLElement {
     return new URL(path, this.parentElement?.querySelector('script')?.src || document.baseURI).href;
   }
 
-  async #load() {
-    if (this.#near) return;
+  #load() {
+    return this.#near ? this.#loading : (this.#loading = this.#fetchDrawing());
+  }
+
+  async #fetchDrawing() {
     const { signal } = (this.#near = new AbortController());
     const { drawing: inline = '', file } = this.dataset;
     /** @type {import('./player.js').Drawing | undefined} */
@@ -214,9 +242,9 @@ class PaxosFigure extends HTMLElement {
   }
 
   /** Loads the live player out of sight, and swaps it in once it is at the figure's moment. */
-  async #goLive() {
+  async #startLive() {
     const [button, place, { drawing }] = [this.#find('.try'), this.#find('.live'), this.#player];
-    if (!drawing || this.#find('paxos-playground')) return;
+    if (!drawing) return;
     const link = this.querySelector('[slot=link] a')?.getAttribute('href') ?? '';
     const base = new URL('./', this.#resolve(this.getAttribute('live') || link)).href;
     /** @type {any} */
@@ -240,16 +268,19 @@ class PaxosFigure extends HTMLElement {
       await live.seek(time);
       if (!live.isConnected) return;
       this.#find('.box').classList.add('swapped');
-      this.#find('.leave').focus({ preventScroll: true });
+      return live;
     } catch (error) {
+      if (!live.isConnected) return;
       live.remove();
       const { message: reason } = /** @type {Error} */ (error);
       this.#find('.narration').textContent = this.#say('The live player did not load. {reason}', { reason });
+    } finally {
+      button.textContent = this.#say('Try it');
     }
-    button.textContent = this.#say('Try it');
   }
 
   #endLive() {
+    this.#live = undefined;
     this.#find('paxos-playground')?.remove();
     this.#find('.box').classList.remove('swapped');
   }

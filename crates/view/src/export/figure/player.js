@@ -36,6 +36,8 @@ export class Player {
   #ratio = 0;
   #hasStarted = false;
   #prefersTable = false;
+  /** @type {number | undefined} The time of the run to show once the drawing has loaded. */
+  #sought;
   /** @type {Line | undefined} */
   #line;
   /** @type {Line[]} */
@@ -96,6 +98,7 @@ export class Player {
       return tick;
     });
     this.#find('.ticks').replaceChildren(...ticks);
+    if (this.#sought !== undefined) this.seek(this.#sought);
   }
 
   /** Follows a change of language. */
@@ -109,6 +112,7 @@ export class Player {
   reset() {
     this.#time = this.#since = this.#goal = 0;
     this.#hasStarted = false;
+    this.#sought = undefined;
   }
 
   /**
@@ -122,6 +126,16 @@ export class Player {
 
   pause() {
     this.#command(this.#now);
+  }
+
+  /** Pauses after the last event up to this time of the run: at its note, or else just before the next event. */
+  seek(/** @type {number} */ time) {
+    this.#sought = this.drawing ? undefined : time;
+    const clock = this.drawing?.clock ?? [];
+    const count = clock.filter(([, at]) => at <= time).length;
+    const [start, end] = [clock[count - 1]?.[0] ?? 0, (clock[count]?.[0] ?? this.#duration + 1) - 1];
+    const stop = this.#stops[this.#stopAt(end)];
+    this.#command(stop?.from >= start && clock[count] ? Math.min(stop.rest, end) : Math.max(0, end));
   }
 
   /** The time of the run that is shown. */
