@@ -17,10 +17,16 @@ export function renderArticles() {
     const page = readFileSync(join(folder, name), 'utf8').replace(EMBED, (embed, attributes, content) => {
       const source = /<script [^>]*>([^]*)<\/script>/.exec(content)?.[1] ?? /scenario="(.*?)"/.exec(attributes)?.[1];
       if (!source) throw new Error(`${file} has an embed without a scenario: ${embed}`);
-      const figure = writeFigure(source, { site: folder, pages: folder, playground: './', file });
+      let figure = writeFigure(source, { site: folder, pages: folder, playground: './', file });
+      // A screen reader lists figures by their titles, so those of one scenario need different ones.
+      const title = /aria-label="(.*?)"/.exec(attributes)?.[1];
+      if (title) figure = figure.replace(/(?<=<div slot="title"[^>]*><b>).*?(?=<\/b>)/, () => title);
       return /\shidden\b/.test(attributes) ? figure + embed : figure;
     });
     // The script blocks the parser, so that each figure has its final height when it is first painted.
-    writeFileSync(join(folder, name), page.replace('<div class="paxos-figure">', '<script src="./figure.js"></script>$&'));
+    writeFileSync(
+      join(folder, name),
+      page.replace('<div class="paxos-figure">', '<script src="./figure.js"></script>$&'),
+    );
   }
 }

@@ -80,16 +80,13 @@ test('the oldest Firefox', async t => {
     }
   });
 
-  await t.test('shows an article with a live embed', async () => {
+  await t.test('shows an article with a figure and a live embed', async () => {
     await browser.get(`${site}paxos-explained`);
     assert.equal(await style('body', 'backgroundColor'), PAPER.dark);
-    await browser
-      .actions()
-      .move({ origin: await browser.findElement(By.css('h1')) })
-      .perform();
-    await browser
-      .switchTo()
-      .frame(await until(browser, "document.querySelector('paxos-playground').shadowRoot.querySelector('iframe')"));
+    await until(browser, "document.querySelector('paxos-figure').shadowRoot.querySelector('.drawn')");
+    await browser.executeScript("document.querySelector('.ruled input').click()");
+    const live = "document.querySelector('.ruled paxos-playground')";
+    await browser.switchTo().frame(await until(browser, `${live}.shadowRoot.querySelector('iframe')`));
     await until(browser, `${ROOT}.ready`);
     assert.equal(await style('.figure', 'backgroundColor'), DARK_FIGURE);
     assert.equal(await style('body', 'backgroundColor'), 'rgba(0, 0, 0, 0)');

@@ -106,6 +106,13 @@ impl Page {
         self.enter_frame_found_by(script, number).await;
     }
 
+    /// Switches to the live player of the `<paxos-figure>` with this zero-based index, and waits until it is ready.
+    pub async fn enter_live_figure(&self, number: usize) {
+        let script = "const figure = document.querySelectorAll('paxos-figure')[arguments[0]];
+            return figure?.shadowRoot?.querySelector('paxos-playground')?.shadowRoot?.querySelector('iframe[src]') ?? null";
+        self.enter_frame_found_by(script, number).await;
+    }
+
     /// Switches to the plain `<iframe>` with this zero-based index, and waits until it is ready.
     pub async fn enter_iframe(&self, number: usize) {
         let script = "return document.querySelectorAll('iframe')[arguments[0]] ?? null";

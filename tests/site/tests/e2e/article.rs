@@ -1,9 +1,11 @@
 //! Tests the two articles, on Paxos and on Multi-Paxos: accessibility, layout, links and interactive figures. A figure
-//! is an embedded playground.
+//! becomes a live player only when the reader acts.
 
 use std::time::Duration;
 
-use site_tests::{Page, browser_test, key};
+use site_tests::{Host, Page, browser_test, key};
+
+use crate::offline::{is_controlled, open_cached_site};
 
 const ARTICLE: &str = "paxos-explained.html";
 
@@ -14,7 +16,7 @@ async fn open_article(page: &Page, width: u32, height: u32, scheme: &str) {
     open_named_article(page, ARTICLE, width, height, scheme).await;
 }
 
-/// Opens an article at this size and color scheme, and lets its first figure load.
+/// Opens an article at this size and color scheme.
 async fn open_named_article(page: &Page, article: &str, width: u32, height: u32, scheme: &str) {
     page.set_viewport(width, height).await;
     page.emulate_media("prefers-color-scheme", scheme).await;
@@ -24,9 +26,6 @@ async fn open_named_article(page: &Page, article: &str, width: u32, height: u32,
             .await
     })
     .await;
-    // The first figure loads only after the first user input, so simulate some.
-    page.eval::<()>("dispatchEvent(new Event('pointermove')); return null")
-        .await;
 }
 
 /// Asserts that `script` returns an empty list of problems.
@@ -49,10 +48,8 @@ async fn assert_accessible(page: &Page, width: u32, height: u32, scheme: &str) {
     open_article(page, width, height, scheme).await;
     let violations = page.axe_violations().await;
     assert_eq!(violations, [""; 0]);
-    // A figure loads only when it is near the viewport, so scroll to it.
-    page.eval::<()>("document.querySelector('paxos-playground').scrollIntoView(); return null")
-        .await;
-    page.enter_embed(0).await;
+    page.click_button("Restart").await;
+    page.enter_live_figure(0).await;
     let violations = page.axe_violations().await;
     assert_eq!(violations, [""; 0], "in a figure");
     page.leave_frame().await;
@@ -159,21 +156,15 @@ fn no_internal_link_is_broken() {
 fn every_referenced_scenario_opens_without_an_alert() {
     browser_test(async |page| {
         open_article(&page, 1440, 900, "light").await;
-        let named: Vec<String> = page
-            .eval(
-                "const links = [...document.querySelectorAll('a[href^=\"./?scenario=\"]')];
-                const elements = [...document.querySelectorAll('paxos-playground[scenario]')];
-                return [...new Set([...links.map(e => new URL(e.href).searchParams.get('scenario')),
-                    ...elements.map(e => e.getAttribute('scenario'))])]",
+        let sources: Vec<String> = page
+            .eval_async(
+                "const read = async e => (await (await fetch(e.dataset.file)).json()).scenario;
+                return [...new Set(await Promise.all([...document.querySelectorAll('paxos-figure')].map(read)))]",
             )
             .await;
+        let (inside, named): (Vec<_>, Vec<_>) = sources.iter().partition(|it| it.starts_with('{'));
         assert!(named.len() > 10, "{named:?}");
-        let inside: Vec<String> = page
-            .eval(
-                "return [...document.querySelectorAll('paxos-playground > script')].map(e => e.textContent)",
-            )
-            .await;
-        assert_eq!(inside.len(), 6);
+        assert_eq!(inside.len(), 7);
         for scenario in named {
             page.open(&format!("?scenario={scenario}")).await;
             assert_eq!(page.alerts().await, [""; 0], "{scenario}");
@@ -181,30 +172,83 @@ fn every_referenced_scenario_opens_without_an_alert() {
     });
 }
 
+/// Scrolls to each figure, moves the pointer over it, and waits until it is drawn. Returns their number.
+async fn read_article(page: &Page) -> usize {
+    let count = page
+        .eval("return document.querySelectorAll('paxos-figure').length")
+        .await;
+    for number in 0..count {
+        page.wait_until("the figure is drawn", async |page| {
+            let script = "const one = document.querySelectorAll('paxos-figure')[arguments[0]];
+                one.scrollIntoView({ block: 'center', behavior: 'instant' });
+                one.dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
+                return one.shadowRoot.querySelector('.drawn') !== null";
+            page.eval_with(script, vec![usize::into(number)]).await
+        })
+        .await;
+    }
+    count
+}
+
 #[test]
-fn every_figure_loads_without_an_error() {
+fn reading_loads_no_webassembly() {
+    browser_test(async |page| {
+        let host = Host::serve().await;
+        let page = page.on_host(&host);
+        for (article, figures) in [(MULTI_PAXOS_ARTICLE, 9), (ARTICLE, 22)] {
+            open_named_article(&page, article, 1440, 900, "light").await;
+            assert_eq!(read_article(&page).await, figures);
+            // Frames and service workers make requests that the page does not list.
+            let script = "const requests = performance.getEntriesByType('resource');
+                const workers = await navigator.serviceWorker.getRegistrations();
+                return [...requests.filter(it => it.name.endsWith('.wasm') || it.initiatorType === 'iframe').map(it => it.name),
+                    ...workers.map(it => it.scope)]";
+            let found: Vec<String> = page.eval_async(script).await;
+            assert_eq!(found, [""; 0], "{article}");
+            assert_eq!(page.axe_violations().await, [""; 0], "{article}");
+        }
+        page.click_button("Restart").await;
+        page.wait_until("a live player has the site cached", is_controlled)
+            .await;
+    });
+}
+
+#[test]
+fn figures_of_a_cached_article_work_offline() {
+    browser_test(async |page| {
+        let (host, page) = open_cached_site(&page).await;
+        host.stop().await;
+        page.expect_on_console("CONNECTION_REFUSED");
+        open_named_article(&page, MULTI_PAXOS_ARTICLE, 1440, 900, "light").await;
+        assert_eq!(read_article(&page).await, 9);
+        let script = "return Boolean(await document.querySelector('paxos-figure').goLive())";
+        assert!(page.eval_async::<bool>(script).await);
+    });
+}
+
+#[test]
+fn every_figure_goes_live_without_an_error() {
     browser_test(async |page| {
         let page = page.with_timeout(Duration::from_secs(60));
         open_article(&page, 1440, 900, "light").await;
         page.eval::<()>(
-            "window.alive = []; window.wrong = [];
-            addEventListener('paxos:ready', e => alive.push(e.target));
+            "window.wrong = [];
             addEventListener('paxos:error', e => wrong.push(e.detail.message));
             return null",
         )
         .await;
         let count: usize = page
-            .eval("return document.querySelectorAll('paxos-playground').length")
+            .eval("return document.querySelectorAll('paxos-figure').length")
             .await;
         assert!(count > 15, "{count}");
         for number in 0..count {
-            // Load one figure at a time, because each is a whole playground.
-            page.wait_until("the figure is ready", async |page| {
-                let script =
-                    "const one = document.querySelectorAll('paxos-playground')[arguments[0]];
+            // Load one player at a time, because each is a whole playground.
+            page.wait_until("the live player is shown", async |page| {
+                let script = "const one = document.querySelectorAll('paxos-figure')[arguments[0]];
                     one.scrollIntoView({ block: 'center', behavior: 'instant' });
-                    if (!alive.includes(one) && wrong.length === 0) return false;
-                    return true";
+                    const find = selector => one.shadowRoot.querySelector(selector);
+                    if (!find('.swapped')) find('.try').click();
+                    return find('.swapped') !== null || wrong.length > 0";
                 page.eval_with(script, vec![number.into()]).await
             })
             .await;
@@ -235,7 +279,7 @@ fn first_figure_chooses_one_value_despite_faults() {
     browser_test(async |page| {
         let page = page.with_timeout(Duration::from_secs(60));
         open_article(&page, 1280, 800, "light").await;
-        let above = "return document.querySelector('#attack paxos-playground').getBoundingClientRect().bottom <= innerHeight";
+        let above = "return document.querySelector('#attack paxos-figure').getBoundingClientRect().bottom <= innerHeight";
         assert!(
             page.eval::<bool>(above).await,
             "the first figure is above the fold"
@@ -247,11 +291,9 @@ fn first_figure_chooses_one_value_despite_faults() {
             )
             .await
         };
-        page.wait_until("messages are in flight", async |page| {
-            let script = "return (await document.querySelector('#attack paxos-playground').state()).inFlight.length > 0";
-            page.eval_async(script).await
-        })
-        .await;
+        // Messages are in flight at this time. Both presses come before the live player has loaded.
+        page.eval::<()>("document.querySelector('#attack paxos-figure').seek(0); return null")
+            .await;
         page.click_button("Drop messages").await;
         page.click_button("Crash a machine").await;
         page.wait_until("the faults are counted", async |page| {
@@ -275,9 +317,9 @@ async fn scroll_to_paragraph(page: &Page, selector: &str) {
     page.eval_with::<()>(script, vec![selector.into()]).await;
 }
 
-/// Returns the virtual time of the figure beside the section “One run”.
+/// Returns the time of the last event in the figure beside the section “One run”.
 async fn figure_time(page: &Page) -> u64 {
-    page.eval_async("return (await document.querySelector('#hello paxos-playground').state()).time")
+    page.eval("return document.querySelector('#hello paxos-figure').time")
         .await
 }
 
@@ -286,7 +328,8 @@ fn figure_follows_the_scroll_position_unless_switched_off() {
     browser_test(async |page| {
         let page = page.with_timeout(Duration::from_secs(60));
         open_article(&page, 1280, 800, "light").await;
-        for (paragraph, time) in [(1, 30), (3, 140), (5, 248), (2, 90)] {
+        // The paragraphs ask for 140, 248, 30 and 90 ms.
+        for (paragraph, time) in [(3, 118), (5, 248), (1, 0), (2, 71)] {
             scroll_to_paragraph(&page, &format!("#hello .beats > :nth-child({paragraph})")).await;
             page.wait_until("the figure shows the paragraph's time", async |page| {
                 figure_time(page).await == time
@@ -304,7 +347,7 @@ fn figure_follows_the_scroll_position_unless_switched_off() {
         .await;
         page.eval::<()>(script).await;
         page.wait_until("the figure follows the text again", async |page| {
-            figure_time(page).await == 199
+            figure_time(page).await == 193
         })
         .await;
     });

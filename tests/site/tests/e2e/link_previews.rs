@@ -125,7 +125,7 @@ fn offline_cache_has_the_articles_drawings_but_no_previews() {
             .partition(|name| name.ends_with(".svg"));
         assert_eq!(others, Vec::<&String>::new());
         assert!(
-            drawings.contains(&&"scenario/hello.svg".to_owned()),
+            drawings.contains(&&"scenario/proposer-dies.svg".to_owned()),
             "{drawings:?}"
         );
         assert!(

@@ -102,7 +102,7 @@ fn every_figure_of_the_article_is_printed() {
         }
         page.open_static("paxos-explained.html").await;
         page.wait_until("the custom element is defined", async |page| {
-            page.eval("return customElements.get('paxos-playground') !== undefined")
+            page.eval("return customElements.get('paxos-figure') !== undefined")
                 .await
         })
         .await;
@@ -113,9 +113,8 @@ fn every_figure_of_the_article_is_printed() {
         )
         .await;
         let script = "return [...document.querySelectorAll('figure')].filter(one => {
-                const [frame, image] = [one.querySelector('paxos-playground').shadowRoot.querySelector('iframe'), one.querySelector('img')];
-                const there = picture => picture?.getClientRects().length > 0;
-                return !there(frame) && !(there(image) && image.naturalWidth > 0);
+                const image = one.querySelector('img');
+                return !(image.getBoundingClientRect().height > 0 && image.naturalWidth > 0);
             }).map(one => one.textContent.trim().slice(0, 40))";
         page.wait_until("no figure is empty", async |page| {
             page.eval::<Vec<String>>(script).await.is_empty()
