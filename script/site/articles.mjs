@@ -18,7 +18,7 @@ export function renderArticles() {
       const source = /<script [^>]*>([^]*)<\/script>/.exec(content)?.[1] ?? /scenario="(.*?)"/.exec(attributes)?.[1];
       if (!source) throw new Error(`${file} has an embed without a scenario: ${embed}`);
       let figure = writeFigure(source, { site: folder, pages: folder, playground: './', file });
-      // A screen reader lists figures by their titles, so those of one scenario need different ones.
+      // A screen reader lists figures and sections by their titles, so a label replaces a title that is not unique.
       const title = /aria-label="(.*?)"/.exec(attributes)?.[1];
       if (title) figure = figure.replace(/(?<=<div slot="title"[^>]*><b>).*?(?=<\/b>)/, () => title);
       return /\shidden\b/.test(attributes) ? figure + embed : figure;

@@ -96,8 +96,11 @@ fs.cpSync(HERE, book, { recursive: true });
 fs.copyFileSync('www/icon.svg', join(book, 'theme/favicon.svg'));
 fs.mkdirSync(join(book, 'src/files'), { recursive: true });
 for (const page of pages) {
-  const text = read(page).replace(LINK, (code, link) => (link ? resolve(page, link) : code));
-  write(pageName(page), withFigures(page, text));
+  const text = withFigures(page, read(page));
+  write(
+    pageName(page),
+    text.replace(LINK, (code, link) => (link ? resolve(page, link) : code)),
+  );
 }
 for (const path of linkedFiles) write(filePageName(path), filePage(path));
 write(

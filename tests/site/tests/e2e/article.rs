@@ -49,7 +49,13 @@ async fn assert_accessible(page: &Page, width: u32, height: u32, scheme: &str) {
     let violations = page.axe_violations().await;
     assert_eq!(violations, [""; 0]);
     page.click_button("Restart").await;
+    let paper: String = page
+        .eval("return getComputedStyle(document.body).backgroundColor")
+        .await;
     page.enter_live_figure(0).await;
+    // The frame is transparent, and axe cannot see the article behind it.
+    let paint = "document.body.style.background = arguments[0]; return null";
+    page.eval_with::<()>(paint, vec![paper.into()]).await;
     let violations = page.axe_violations().await;
     assert_eq!(violations, [""; 0], "in a figure");
     page.leave_frame().await;
