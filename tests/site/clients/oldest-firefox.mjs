@@ -4,8 +4,6 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { By } from 'selenium-webdriver';
-
 import { host, oldestFirefox, until } from './support.mjs';
 
 const ROOT = 'document.documentElement.dataset';
