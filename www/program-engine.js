@@ -1,5 +1,5 @@
 // @ts-check
-// QuickJS-ng as WebAssembly. script/site/bundle.mjs bundles its bindings into this file.
+// QuickJS-ng as WebAssembly. script/site/scripts.mjs bundles its bindings into this file.
 
 // @ts-expect-error: the package is installed only for the build.
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';

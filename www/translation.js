@@ -3,7 +3,7 @@
 // keeps references to them. So before Yew changes an element that has text, its children are put back as Yew left
 // them, and the translator then translates them again.
 //
-// script/site/translation.mjs adds this file to the generated bindings, and routes their DOM changes through it.
+// script/site/scripts.mjs adds this file to the generated bindings, and routes their DOM changes through it.
 
 /** @type {WeakMap<Node, Node[]>} The children that Yew expects, for each element into which it has put text. */
 const expected = new WeakMap();

@@ -1,5 +1,5 @@
-// Runs Lighthouse on dist/, from a host that compresses: the page as on a slow phone and on a desk, and the
-// article. Prints what it gives for performance, accessibility, best practices and SEO.
+// Runs Lighthouse on dist/, from a host that compresses: the page as on a slow phone and on a desk, a
+// lesson's link and the articles. Prints what it gives for performance, accessibility, best practices and SEO.
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
@@ -24,7 +24,9 @@ async function scores(path, ...more) {
 try {
   for (let time = 0; time < TIMES; time += 1) console.log(`phone    ${await scores('')}`);
   console.log(`desktop  ${await scores('', '--preset=desktop')}`);
-  console.log(`article  ${await scores('paxos-explained.html', '--preset=desktop')}`);
+  console.log(`lesson   ${await scores('?scenario=late-proposer')}`);
+  console.log(`article  ${await scores('paxos-explained.html')}`);
+  console.log(`log      ${await scores('paxos-log.html')}`);
 } finally {
   close();
 }

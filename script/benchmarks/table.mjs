@@ -107,7 +107,7 @@ const LINES = {
   bugs: [[/^(.+): found (\d+ of \d+), steps (\d+), length (\d+), longest (\d+)$/, ([, bug, found, steps, length, longest]) =>
     row(bug, { found, ...!found.startsWith('0') && { 'median steps': grouped(steps), 'median length': length, longest } })]],
   lighthouse: [
-    [/^(phone|desktop|article) +(\d+) (\d+) (\d+) (\d+) +LCP ([\d.]+)\s*s, TBT ([\d.,]+)\s*ms, CLS ([\d.]+)/,
+    [/^(phone|desktop|lesson|article|log) +(\d+) (\d+) (\d+) (\d+) +LCP ([\d.]+)\s*s, TBT ([\d.,]+)\s*ms, CLS ([\d.]+)/,
       ([, what, performance, accessibility, practices, seo, largest, blocked, shift]) => row(what, {
         performance, accessibility, 'best practices': practices, SEO: seo, 'LCP, s': largest, 'TBT, ms': blocked, CLS: shift,
       })],

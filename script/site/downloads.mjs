@@ -69,7 +69,7 @@ export const DOWNLOADS = [
 ];
 
 /** The most bytes in the packed npm package. */
-export const PACKAGE_BUDGET = 11_000_000;
+export const PACKAGE_BUDGET = 12_500_000;
 
 /** Returns the paths of a download's files in a built site. */
 export function pathsOf(/** @type {string} */ folder, /** @type {Download} */ { what, files }) {

@@ -1,5 +1,5 @@
 // @ts-check
-// Starts the page's build for programs, which index.html loads if the URL has `code`. It gives that page the code editor
+// Starts the page's build for programs, which www/start loads if the URL has `code`. It gives that page the code editor
 // and the workers; crates/ui/src/app/program/glue.rs is the other end.
 
 // @ts-expect-error: script/site/scripts.mjs generates it from examples/programs.

@@ -3,7 +3,7 @@
 // The build also converts this file to catalogs.cjs, for the plugins.
 
 import { embedded } from '../catalogs.js';
-// @ts-expect-error: script/site/catalogs.mjs generates this file during the build.
+// @ts-expect-error: script/site/node.mjs generates this file during the build.
 import languages from './languages.cjs';
 
 Object.assign(embedded, languages);

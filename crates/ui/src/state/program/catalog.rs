@@ -1,5 +1,5 @@
 //! The catalog of JavaScript programs that come with the page: examples, famous bugs and the course's exercises.
-//! `script/site/code.mjs` collects them from `examples/programs`.
+//! `script/site/examples.mjs` collects them from `examples/programs`.
 //!
 //! A *pair* is two example programs that run the same script side by side. A *bug* is an example with one piece of text
 //! replaced. An exercise usually starts from the *previous answer*: the code that solved the exercise before it. An

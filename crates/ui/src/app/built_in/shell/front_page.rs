@@ -23,7 +23,7 @@ use crate::app::browser::focus::focus_next_button;
 use crate::app::state::{Action, Dialog, Dispatch, LessonAction, OpenAction};
 use crate::app::widgets::dialog::open;
 
-/// Returns whether the front page is shown. Initially the script in `index.html` decides that.
+/// Returns whether the front page is shown. Initially `www/start` decides that.
 pub fn is_open() -> bool {
     root().is_some_and(|root| root.has_attribute("data-front"))
 }
