@@ -14,6 +14,7 @@ export const SCREENS = {
   desktop: { viewport: { width: 1280, height: 800 } },
   column: { viewport: { width: 680, height: 800 } },
   phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
+  landscape: { viewport: { width: 844, height: 390 }, isMobile: true, hasTouch: true },
 };
 
 /** @typedef {{ x: number, y: number }} Point */

@@ -26,6 +26,21 @@ pub async fn show_step(page: &Page, step: usize) {
 }
 
 #[test]
+fn a_phone_in_landscape_has_the_caption_beside_the_stage() {
+    browser_test(async |page| {
+        for (width, height) in [(667, 375), (844, 390), (932, 430)] {
+            page.set_viewport(width, height).await;
+            page.open_front_page().await;
+            page.press_key(" ").await;
+            show_step(&page, 1).await;
+            let (share, _, overlaps): (f64, [f64; 2], bool) = page.eval(LAYOUT).await;
+            assert!(share >= 0.3 && !overlaps, "{width}: {share}");
+            page.clear_storage().await;
+        }
+    });
+}
+
+#[test]
 fn every_lesson_has_a_large_stage_and_few_controls() {
     browser_test(async |page| {
         page.set_viewport(1366, 650).await;
