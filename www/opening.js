@@ -62,6 +62,18 @@ function unpinLater(/** @type {Element[]} */ rooms, /** @type {string} */ sizes,
   check();
 }
 
+/** Lets Back return to the front page. Returns the function that undoes this, so that the app can add its own entry. */
+function addHistoryEntry() {
+  const reload = () => location.reload();
+  history.pushState(null, '');
+  addEventListener('popstate', reload);
+  return () => {
+    removeEventListener('popstate', reload);
+    history.back();
+    return new Promise(done => addEventListener('popstate', done, { once: true }));
+  };
+}
+
 /**
  * Shows an opening in the app's place.
  * @param {Opening} opening
@@ -82,9 +94,13 @@ export function show({ title, language, markup, parts }, isPlaying) {
   const shown = new AbortController();
   addEventListener('resize', () => fit(screen, parts), { signal: shown.signal });
   const replay = hasRun ? recordInput(screen, isPlaying, shown.signal) : undefined;
+  const removeHistoryEntry = root.dataset.front ? addHistoryEntry() : undefined;
   return {
     /** Puts the app's element back, behind the opening. */
-    makeRoom: () => screen.before(app),
+    async makeRoom() {
+      screen.before(app);
+      await removeHistoryEntry?.();
+    },
     /** Removes the opening, and repeats the reader's input in the app. */
     handOver() {
       const focused = document.activeElement;

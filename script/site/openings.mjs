@@ -1,5 +1,5 @@
 // @ts-check
-// Renders the *openings*, which www/opening.js shows until the app has loaded: the first screen of each scenario's link,
+// Renders the *openings*, which www/opening.js shows until the app has loaded: the first screen of each lesson's link,
 // the lesson behind the front page's Play button, and the frame of the sandbox. The app itself renders them, in an
 // emulated browser, so there is no second renderer.
 

@@ -31,7 +31,7 @@ function showProgress(/** @type {number} */ share) {
 async function fetchWasm(/** @type {{ wasm: string, bytes: number }} */ { wasm, bytes }) {
   // A preload link would make WebKit load the file twice.
   const response = await fetch(wasm, { credentials: 'same-origin' });
-  if (!response.ok) throw new Error(`HTTP ${response.status} for ${wasm}`);
+  if (!response.ok) throw new Error(`HTTP ${response.status}`);
   const reader = response.clone().body?.getReader();
   for (let received = 0, chunk; reader && !(chunk = await reader.read()).done;) {
     received += chunk.value.length;
@@ -69,7 +69,7 @@ export function download() {
 /** Starts the app, behind the opening if there is one. */
 export async function start(/** @type {import('./openings.js').Shown | undefined} */ opening) {
   const [run] = await Promise.all([download(), domReady()]);
-  opening?.makeRoom();
+  await opening?.makeRoom();
   await run();
   await appShown();
   opening?.handOver();

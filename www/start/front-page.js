@@ -60,18 +60,19 @@ export function openFrontPage(language, isCached) {
   let lesson;
   /** @type {Promise<Shown | undefined> | undefined} */
   let shown;
-  let hasStarted = false;
+  let [isShowing, hasStarted] = [false, false];
   const loadLesson = async () => (isCached ? undefined : (lesson ??= loadOpening('first-lesson', language)));
   const showLesson = async () => {
     const show = await loadLesson();
     // Meanwhile the app may have arrived, or the reader may have pressed another button.
     if (hasStarted || root.dataset.door !== 'play') return undefined;
+    isShowing = true;
     return show?.({ isPlaying: true });
   };
   const enter = (/** @type {string | undefined} */ door) => {
     if (!door || !root.dataset.front) return;
     root.dataset.door = door;
-    if (door === 'play') shown = showLesson();
+    if (door === 'play') shown = Promise.resolve(shown).then(earlier => earlier ?? showLesson());
   };
   const click = (/** @type {Event} */ { target }) => {
     const button = target instanceof Element ? target.closest('[data-door]:not(html)') : null;
@@ -99,7 +100,7 @@ export function openFrontPage(language, isCached) {
     touched: new Promise(done => signal.addEventListener('abort', done)),
     leave() {
       hasStarted = true;
-      return root.dataset.opening ? shown : undefined;
+      return isShowing ? shown : undefined;
     },
   };
 }

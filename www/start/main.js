@@ -41,10 +41,11 @@ function isCached() {
 
 async function startEditor() {
   await painted();
+  // The build makes this file from www/code.
   const path = './code.js';
-  const { default: start } = await import(path);
+  const { default: startCode } = await import(path);
   await domReady();
-  await start();
+  await startCode();
 }
 
 async function main() {

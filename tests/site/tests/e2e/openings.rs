@@ -110,6 +110,22 @@ fn play_shows_the_first_lesson_before_the_app_has_arrived() {
         take_over(&page).await;
         assert!(page.state().await.playing);
         assert_eq!(picture(&page).await, before);
+        go_back_to_the_front_page(&page).await;
+    });
+}
+
+async fn go_back_to_the_front_page(page: &Page) {
+    page.eval::<()>("history.back(); return null").await;
+    page.button("Show me").await;
+}
+
+#[test]
+fn back_returns_from_a_lesson_that_still_waits() {
+    browser_test(async |page| {
+        let page = open_held(&page, "", "").await;
+        page.press_key(" ").await;
+        page.button("Next").await;
+        go_back_to_the_front_page(&page).await;
     });
 }
 
