@@ -65,7 +65,8 @@ function unpinLater(/** @type {Element[]} */ rooms, /** @type {string} */ sizes,
 /** Lets Back return to the front page. Returns the function that undoes this, so that the app can add its own entry. */
 function addHistoryEntry() {
   const reload = () => location.reload();
-  history.pushState(null, '');
+  // start/front-page.js presses Play again when the reader returns to this entry.
+  if (history.state !== 'play') history.pushState('play', '');
   addEventListener('popstate', reload);
   return () => {
     removeEventListener('popstate', reload);

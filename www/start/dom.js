@@ -25,10 +25,10 @@ export async function domReady() {
 export async function painted() {
   if (document.hidden || parent !== window) return;
   await new Promise(done => {
-    // A browser reports its first paint only once that is on screen, which is later than the next frame.
     new PerformanceObserver(list => {
-      if (list.getEntriesByName('first-contentful-paint').length) requestAnimationFrame(() => setTimeout(done));
+      if (list.getEntriesByName('first-contentful-paint').length) done(undefined);
     }).observe({ type: 'paint', buffered: true });
+    // Not every browser reports its paints.
     requestAnimationFrame(() => setTimeout(done, 500));
     setTimeout(done, 2000);
   });

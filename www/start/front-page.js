@@ -81,6 +81,11 @@ export function openFrontPage(language, isCached) {
     enter(door);
   };
   addEventListener('click', click, true);
+  const resume = () => {
+    if (history.state === 'play') /** @type {HTMLElement} */ (document.querySelector('.go')).click();
+  };
+  addEventListener('popstate', resume);
+  void domReady().then(resume);
   addEventListener('keydown', ({ key, target }) => enter(key === ' ' && target === document.body ? 'play' : undefined));
 
   if (!Reflect.get(navigator, 'connection')?.saveData) {

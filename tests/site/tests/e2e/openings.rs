@@ -120,12 +120,16 @@ async fn go_back_to_the_front_page(page: &Page) {
 }
 
 #[test]
-fn back_returns_from_a_lesson_that_still_waits() {
+fn back_and_forward_work_while_a_lesson_waits() {
     browser_test(async |page| {
         let page = open_held(&page, "", "").await;
         page.press_key(" ").await;
         page.button("Next").await;
         go_back_to_the_front_page(&page).await;
+        page.eval::<()>("history.forward(); return null").await;
+        page.button("Next").await;
+        take_over(&page).await;
+        assert!(page.state().await.playing);
     });
 }
 
