@@ -18,6 +18,8 @@ const WWW = join(ROOT, 'www');
 
 /** The JavaScript module is published as it is written, because users read it and their bundlers minify it. */
 const VERBATIM = /^(paxos_playground|check|checker|core|loader|search|program|program-jobs|program-worker)\.js$/;
+/** This part of the module needs generated data. Minifying it would remove the comments that users' bundlers read. */
+const UNMINIFIED = /^catalogs\.js$/;
 /** These also run without `type="module"`. */
 const CLASSIC = /^(embed|offline|rescue|sw)\.js$/;
 /** These are only parts of other files. */
@@ -129,7 +131,8 @@ export async function buildScripts(tags, relatives) {
     const define = Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, JSON.stringify(value)]));
     const { outputFiles } = await esbuild.build({
       entryPoints: Object.entries(entries).map(([name, source]) => ({ in: source, out: basename(name, '.js') })),
-      outdir: folder,
+      absWorkingDir: ROOT,
+      outdir: resolve(folder),
       write: false,
       allowOverwrite: true,
       bundle: true,
@@ -149,7 +152,8 @@ export async function buildScripts(tags, relatives) {
   }
   const sources = (/** @type {(name: string) => boolean} */ test) =>
     Object.fromEntries(names.filter(test).map(name => [name, sourceOf(name)]));
-  const isModule = (/** @type {string} */ name) => ![VERBATIM, CLASSIC, UNPUBLISHED].some(kind => kind.test(name));
+  const isModule = (/** @type {string} */ name) =>
+    ![VERBATIM, UNMINIFIED, CLASSIC, UNPUBLISHED].some(kind => kind.test(name));
   // Firefox has module workers only from version 114, so these hold all that they import.
   const worker = { format: 'iife', define: { 'import.meta.url': 'self.scriptURL' } };
   const workers = {
@@ -162,6 +166,10 @@ export async function buildScripts(tags, relatives) {
     build(
       sources(name => CLASSIC.test(name)),
       { format: 'iife' },
+    ),
+    build(
+      sources(name => UNMINIFIED.test(name)),
+      { format: 'esm', minify: false },
     ),
     build(workers, worker, sourceOf),
     // The page's own executable has the searches too, so the editor's workers need no second one.

@@ -17,6 +17,13 @@ const SCRIPT = 'acceptors A B C\nP proposes x\nP prepare -> A B\nP accept -> A B
 const CHOSEN = /alt="[^"]*“x” is chosen/;
 const code = (lang, value, line = 1) => ({ type: 'code', lang, value, position: { start: { line } } });
 
+test('a bundler is told to ignore the imports that only Node.js runs', () => {
+  for (const name of ['catalogs.js', 'loader.js']) {
+    const source = readFileSync(join('node_modules/paxos-playground', name), 'utf8');
+    assert.match(source, /import\(\s*\/\* webpackIgnore: true \*\/\s*\/\* @vite-ignore \*\/\s*name/, name);
+  }
+});
+
 test('every plugin loads with require', () => {
   const names = ['remark', 'markdown-it', 'astro', 'eleventy', 'hexo'];
   const program = `console.log(${JSON.stringify(names)}.map(name => typeof require('paxos-playground/' + name)).join())`;
