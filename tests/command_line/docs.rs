@@ -249,6 +249,11 @@ fn headline_figures_are_those_of_the_benchmarks() {
         format!("{:.1} ms with 101 processes", p95("101 processes")),
         format!("{:.1} ms with nine servers", p95("12 processes")),
         format!(
+            "after {:.1} s; interactive after {:.1} s",
+            number("a link to a lesson", "lesson shown, ms") / 1000.0,
+            number("a link to a lesson", "interactive, ms") / 1000.0
+        ),
+        format!(
             "{:.0} KB for the front page",
             download("everything on a first visit")
         ),
