@@ -23,7 +23,8 @@ const ALLOWED = new Set(
     'only the look differs without it': `scrollbar-color scrollbar-gutter scrollbar-width text-wrap hanging-punctuation
     overflow-anchor forced-color-adjust print-color-adjust:exact -webkit-touch-callout break-after:avoid page
     font-family:ui-monospace`,
-    'each browser has one of them': '-webkit-slider-thumb -moz-range-thumb',
+    'each browser has one of them':
+      '-webkit-slider-thumb -moz-range-thumb -webkit-progress-bar -webkit-progress-value -moz-progress-bar',
     'the code tests for it first':
       'adoptedStyleSheets checkVisibility replaceSync DecompressionStream isReloadNavigation saveData setImmediate',
     'video export tests for VideoEncoder first': `VideoEncoder isConfigSupported EncodedVideoChunk EncodedAudioChunk
