@@ -7,6 +7,9 @@ const SHORTCUT = /^(.|Arrow(Left|Right)|Home|End)$/;
 const PLAY = '.controls .primary, .walk .round:not(.previous)';
 const NEXT = '.walk .next';
 
+/** A pointer that moves fewer pixels than this makes a click. */
+const SLACK = 6;
+
 const nameOf = (/** @type {Element} */ control) =>
   control.getAttribute('data-process') ?? control.getAttribute('aria-label') ?? control.textContent?.trim();
 
@@ -14,6 +17,13 @@ const nameOf = (/** @type {Element} */ control) =>
 function counterpart(/** @type {Element} */ app, /** @type {Element} */ control) {
   const controls = /** @type {HTMLElement[]} */ ([...app.querySelectorAll(CONTROLS)]);
   return controls.find(other => nameOf(other) === nameOf(control) && other.getClientRects().length > 0);
+}
+
+/** @type {(process: Element | undefined, from: PointerEvent, to: PointerEvent) => void} */
+function repeatDrag(process, from, to) {
+  for (const [type, { clientX, clientY }] of Object.entries({ pointerdown: from, pointermove: to, pointerup: to })) {
+    process?.dispatchEvent(new PointerEvent(type, { clientX, clientY, buttons: 1, isPrimary: true, bubbles: true }));
+  }
 }
 
 /**
@@ -37,6 +47,14 @@ export function recordInput(screen, isPlaying, signal) {
     const control = /** @type {Element} */ (target).closest(CONTROLS);
     if (!control || control.matches('input, select')) return;
     wait(control, app => counterpart(app, control)?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+  };
+  const pointerdown = (/** @type {PointerEvent} */ from) => {
+    const process = /** @type {Element} */ (from.target).closest('[data-process]');
+    const release = (/** @type {PointerEvent} */ to) => {
+      if (!process || Math.hypot(to.x - from.x, to.y - from.y) < SLACK) return;
+      wait(process, app => repeatDrag(counterpart(app, process), from, to), from);
+    };
+    addEventListener('pointerup', release, { once: true, signal });
   };
   const input = (/** @type {Event} */ { target }) => {
     const field = /** @type {HTMLInputElement} */ (target);
@@ -66,6 +84,12 @@ export function recordInput(screen, isPlaying, signal) {
     event.stopPropagation();
   };
   screen.addEventListener('click', click, { signal });
+  screen.addEventListener('pointerdown', pointerdown, { signal });
+  // Chromium would scroll instead, whatever the styles say.
+  const lockScroll = (/** @type {Event} */ event) => {
+    if (/** @type {Element} */ (event.target).closest('[data-process]')) event.preventDefault();
+  };
+  screen.addEventListener('touchmove', lockScroll, { signal, passive: false });
   screen.addEventListener('input', input, { signal });
   screen.addEventListener('submit', submit, { signal });
   addEventListener('keydown', keydown, { signal, capture: true });

@@ -1,7 +1,7 @@
 //! Tests the openings, which stand in for the app while it downloads, and the app's takeover.
 
 use serde_json::Value;
-use site_tests::{Page, browser_test, course};
+use site_tests::{Page, Pointer, browser_test, course};
 
 use crate::live_cluster::wait_for_js;
 use crate::robustness::with_script;
@@ -90,6 +90,21 @@ fn an_early_next_waits_and_then_acts_once() {
         let is_second = "document.documentElement.dataset.beat === '1'";
         wait_for_js(&page, "the second note is shown", is_second).await;
         assert_eq!(page.focused_name().await, "Next");
+    });
+}
+
+#[test]
+fn an_early_drag_moves_its_process() {
+    browser_test(async |page| {
+        let page = open_held(&page, "?scenario=hello", "").await;
+        let from = page.position_of("B").await;
+        let to = from.offset(0.0, -90.0);
+        page.drag(Pointer::Touch, from, to).await;
+        take_over(&page).await;
+        page.wait_until("B has moved", async |page| {
+            page.position_of("B").await.distance(to) < 30.0
+        })
+        .await;
     });
 }
 
