@@ -3,6 +3,9 @@
 //! The exit status is 0 if the property holds, 1 for a violation, 2 for an error, and 3 if the check is incomplete or
 //! vacuous (it could not have failed). The default model has 3,921 states.
 
+use paxos_playground::history::Run;
+use paxos_playground::scenario::Scenario;
+
 use serde_json::Value;
 
 use super::{json_lines, run};
@@ -250,7 +253,15 @@ fn a_saved_counterexample_replays_to_the_violation() {
     assert_eq!(status, 1);
     assert!(out.contains("violated: agreement, in 12 steps"), "{out}");
     let (status, played, _) = run(&["run", file], "");
+    let saved = Scenario::parse(&std::fs::read_to_string(file).unwrap()).unwrap();
     std::fs::remove_dir_all(folder).unwrap();
+    // Its captions are compressed, so that the link survives email and chat apps.
+    let link = Run::new(saved.clone().into())
+        .unwrap()
+        .completed()
+        .to_link();
+    assert!(link.len() < 1_500, "{}", link.len());
+    assert_eq!(Run::from_link(&link).unwrap().scenario().notes, saved.notes);
     // The saved scenario expects the violation, so the run exits with 0.
     assert_eq!(status, 0, "{played}");
     assert!(played.contains("violated: agreement"), "{played}");

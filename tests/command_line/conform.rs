@@ -34,7 +34,7 @@ fn the_exit_status_reflects_the_verdict() {
         "docs/conform.md should show this:\n{shown}"
     );
     let (_, out, _) = run(&["conform", "-", "--link"], HIDES);
-    assert!(out.contains("http://127.0.0.1:8080/#1"), "{out}");
+    assert!(out.contains("http://127.0.0.1:8080/#3"), "{out}");
     let votes = GOOD.lines().filter(|line| !line.contains("promise"));
     let votes = votes.collect::<Vec<_>>().join("\n");
     let (status, out, _) = run(&["conform", "-"], &votes);

@@ -13,8 +13,9 @@
 //! ```
 //!
 //! - The version is `1` for single-decree Paxos. It is `2` for any other protocol, whose payload starts with a byte
-//!   that names the protocol. It is `3` for the run of a text script, which has a command for every message: that
-//!   payload is like version 2's, with ordinals as differences (`link/ordinals.rs`), and compressed with DEFLATE.
+//!   that names the protocol. It is `3` for a long link, and for the run of a text script, which has a command for every
+//!   message: that payload is like version 2's, with ordinals as differences (`link/ordinals.rs`), and compressed with
+//!   DEFLATE.
 //! - The payload is a sequence of variable-length integers, strings and lists (`link/bytes.rs`). `link/wire.rs` lists
 //!   its fields in order, and `link/command.rs` encodes commands.
 //! - The checksum has two bytes. It detects a link that was truncated or mistyped, which might otherwise open as a
@@ -75,6 +76,8 @@ pub(super) use limits::LinkLimits;
 /// The maximum length of a link, in characters. Browsers accept much longer URLs, but mail and chat programs often do
 /// not.
 pub const LINK_LIMIT: usize = 8_000;
+/// The length above which a link is compressed. Such a link consists mostly of captions.
+const MAX_UNCOMPRESSED: usize = 1_500;
 /// The level of compression, from 0 to 10.
 const COMPRESSION: u8 = 9;
 
@@ -84,14 +87,18 @@ impl<P: Protocol> Run<P> {
     /// The result may exceed the limits of [`Run::from_link`]. Call that function to find out.
     pub fn to_link(&self) -> String {
         if !self.scenario().setup.extensions.is_scripted && !self.has_source() {
-            return self.to_uncompressed_link();
+            let link = self.to_uncompressed_link();
+            if link.len() <= MAX_UNCOMPRESSED {
+                return link;
+            }
         }
         let payload = write::run(self, Version::Three);
         encode(Version::Three, compress_to_vec(&payload, COMPRESSION))
     }
 
-    /// Encodes the run as a saved session stores it.
-    pub(super) fn to_uncompressed_link(&self) -> String {
+    /// Encodes the run as a saved session or the editor's document stores it.
+    #[doc(hidden)]
+    pub fn to_uncompressed_link(&self) -> String {
         // Single-decree Paxos uses version 1, so that its links are the same as in earlier releases.
         let version = match wire::is_version_one(self.scenario().setup.protocol) {
             true => Version::One,

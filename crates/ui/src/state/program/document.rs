@@ -306,7 +306,7 @@ impl Document {
     pub(super) fn stored(&self, run: &Run) -> Value {
         let code = run.cluster().config().program.source();
         let origin = violated_by(run).map_or(RunOrigin::User, RunOrigin::Counterexample);
-        json!({"link": run.to_link(), "origin": origin, "code": (*code != self.source).then_some(&**code)})
+        json!({"link": run.to_uncompressed_link(), "origin": origin, "code": (*code != self.source).then_some(&**code)})
     }
 
     /// Marks the runs of a link or document of version 1 as [`Stored::Continued`].
