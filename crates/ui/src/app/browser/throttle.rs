@@ -5,20 +5,20 @@ use yew::prelude::*;
 
 use crate::app::state::{Mode, Playback};
 
-/// The minimum interval between updates during playback, in milliseconds. A busy cluster has an event in every frame,
+/// The interval between updates of a list or a diagram, in milliseconds. A busy cluster has an event in every frame,
 /// which is too fast to read.
-const INTERVAL: f64 = 250.0;
+pub const READABLE: f64 = 250.0;
 
-/// Returns the latest `Playback` state while paused. During playback, returns a copy that is up to `INTERVAL`
+/// Returns the latest `Playback` state while paused. During playback, returns a copy that is up to `interval`
 /// milliseconds old.
 #[hook]
-pub fn use_throttled(latest: &Playback) -> Playback {
+pub fn use_throttled(latest: &Playback, interval: f64) -> Playback {
     let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));
     let waiting = use_mut_ref(|| None::<Timeout>);
     let render = use_force_update();
     let now = js_sys::Date::now();
     let mut shown = shown.borrow_mut();
-    let left = shown.1 + INTERVAL - now;
+    let left = shown.1 + interval - now;
     if latest.mode != Mode::Playing || left <= 0.0 {
         *shown = (latest.clone(), now);
         waiting.take();

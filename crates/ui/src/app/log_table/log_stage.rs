@@ -15,6 +15,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::log_room::Room;
 use crate::app::state::{CoursePosition, Dispatch, Editing, Page};
+use crate::app::widgets::calm::throttled;
 use crate::base::t;
 use crate::history::Run;
 use crate::view::ledger::Ledger;
@@ -69,14 +70,17 @@ pub fn log_stage<R: LogReader>(
 
 #[component]
 fn LogStage<R: LogReader>(props: &StageProps) -> Html {
-    let StageProps { page, painter, .. } = props;
+    let StageProps {
+        page,
+        painter,
+        dispatch,
+        ..
+    } = props;
     let place = use_node_ref();
     let size = use_size(&place);
     let reader = use_mut_ref(R::default);
     let session = page.session.borrow();
     let run = session.run();
-    let mut reader = reader.borrow_mut();
-    let ledger = reader.read(run);
     // A lesson shows only what its notes explain. That leaves out the clients' timeline.
     let is_guided = page.follows_notes()
         && page
@@ -101,23 +105,25 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
             .filter(|it| is_guided && it.hides_leader)
             .map(|_| "leaderless")
     );
-    let trouble = R::trouble(run);
-    html! {
-        <div {class} ref={place}>
-            <div class="canvas"><Stage ..props.clone() /></div>
+    let painter = painter.0.clone();
+    let ledger = throttled(page, dispatch, move |page, _| {
+        let (run, mut reader) = (&*page.run(), reader.borrow_mut());
+        let (ledger, trouble) = (reader.read(run), R::trouble(run));
+        html! {
             <div class="ledger">
                 <div class="sheets" role="group" aria-label={t!("Replicated log and clients")} tabindex="0">
                     if let Some(drawn) = page.shown_by_note().and_then(|it| it.figure) {
                         { figure(drawn) }
                     } else {
-                        { R::table(page, run, ledger, &painter.0, room) }
+                        { R::table(page, run, ledger, &painter, room) }
                     }
                     if !is_guided { { timeline(run, ledger, room.width) } }
                 </div>
                 if !is_guided || trouble.1.is_some() { { verdict(run, ledger, trouble) } }
             </div>
-        </div>
-    }
+        }
+    });
+    html! { <div {class} ref={place}><div class="canvas"><Stage ..props.clone() /></div>{ ledger }</div> }
 }
 
 /// Returns the height of everything in the log but the servers' rows: the headings and the legend, the row of voters,

@@ -16,7 +16,7 @@ use crate::view::events::{changed_nothing, has_row, output, sentence};
 use crate::view::ticks::tick_of;
 use crate::view::wrong_line::{WrongLine, wrong_line};
 
-use crate::app::browser::throttle::use_throttled;
+use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, Mode, Page, Playback, Runs, TimeAction};
 
@@ -43,7 +43,7 @@ pub struct EventListProps {
 /// The event list. It updates less often during playback.
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let playback = use_throttled(&props.playback);
+    let playback = use_throttled(&props.playback, READABLE);
     html! { <Drawn {playback} ..props.clone() /> }
 }
 

@@ -12,10 +12,12 @@ use crate::app::stage::flights::MAX_DRAWN_MESSAGES;
 use crate::base::t;
 use crate::history::{LineId, Run};
 use crate::simulation::{Envelope, Names, Phrase};
-use crate::view::flights::CROWD;
 
 use super::message_list::arrival;
 use crate::app::state::{Mode, Page, Playback};
+
+/// The interval between updates during playback, in milliseconds. The messages change faster than anyone can listen.
+const INTERVAL: u32 = 500;
 
 /// Draws the list.
 pub fn spoken_messages(page: &Page) -> Html {
@@ -52,16 +54,13 @@ fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
             if !playing {
                 return write();
             }
-            // During playback, update after the frame. Throttle a long list, which changes faster than anyone can
-            // listen.
-            let delay = if count > CROWD { 500 } else { 0 };
             if !pending.replace(true) {
                 let pending = pending.clone();
                 let write = move || {
                     pending.set(false);
                     write();
                 };
-                later.replace(Some(Timeout::new(delay, write)));
+                later.replace(Some(Timeout::new(INTERVAL, write)));
             }
         });
     }

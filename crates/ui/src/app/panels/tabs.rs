@@ -16,7 +16,7 @@ use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::Timeline;
 use crate::app::widgets::buttons::{close_button, press};
-use crate::app::widgets::calm::{calm, calm_if};
+use crate::app::widgets::calm::{calm, calm_if, throttled};
 use crate::base::i18n::translate;
 use crate::base::t;
 
@@ -192,5 +192,5 @@ fn content(tab: Tab, props: &PainterProps) -> Html {
     if tab_of(tab) != Tab::Events {
         return view;
     }
-    html! { <>{ calm(page, dispatch, lists) }{ view }if page.is_sandbox() { { possible(page, dispatch) } }</> }
+    html! { <>{ calm(page, dispatch, lists) }{ view }if page.is_sandbox() { { throttled(page, dispatch, possible) } }</> }
 }

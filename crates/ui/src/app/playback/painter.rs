@@ -7,7 +7,7 @@
 use std::cell::{Cell, RefCell};
 
 use gloo_timers::callback::Timeout;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
 use crate::app::browser::identity::ByAddress;
@@ -16,7 +16,7 @@ use crate::base::t;
 use crate::simulation::{Envelope, MessageId, Millis, Network};
 
 use super::marker_batch::MarkerBatch;
-use crate::app::browser::dom::{prefers_reduced_motion, root, set_on_root};
+use crate::app::browser::dom::{prefers_reduced_motion, set_on_root};
 use crate::app::browser::keyed::{Child, Keyed, Templates};
 use crate::view::area::Area;
 use crate::view::flights;
@@ -289,9 +289,7 @@ impl Painter {
     /// diagram's cursor. `still` says that the stage is posed.
     pub fn show_time(&self, instant: f64, still: bool) {
         let whole = format!("{}", instant as u64);
-        if let Some(root) = root() {
-            set(&root, "data-time", &whole);
-        }
+        set_on_root("data-time", Some(&whole));
         let before = self.posed.replace(Some(still));
         if before != Some(still) {
             let show = move || set_on_root("data-pose", still.then_some("true"));
@@ -305,7 +303,7 @@ impl Painter {
         }
         if let Some(readout) = self.readout.cast::<Element>() {
             let says = self.network.get().moment(Millis(instant as u64));
-            readout.set_text_content(Some(&says));
+            set_text(&readout, &says);
         }
         if let Some(slider) = self.scrubber.cast::<HtmlInputElement>() {
             slider.set_value(&whole);
@@ -324,9 +322,7 @@ impl Painter {
                 "retry in {time} ms",
                 time = ((due - instant) as u64).next_multiple_of(10)
             );
-            if node.text_content().as_ref() != Some(&says) {
-                node.set_text_content(Some(&says));
-            }
+            set_text(&node, &says);
         }
         self.point(instant);
     }
@@ -393,5 +389,13 @@ fn rest(child: &Child, flight: &flights::Flight<Style>, instant: f64) {
 fn set(node: &Element, name: &str, value: &str) {
     if node.get_attribute(name).as_deref() != Some(value) {
         let _ = node.set_attribute(name, value);
+    }
+}
+
+/// Sets an element's text in place. A new text node would make the browser match each ancestor's `:has()` again.
+fn set_text(element: &Element, text: &str) {
+    match element.first_child() {
+        Some(node) if node.node_type() == Node::TEXT_NODE => node.set_node_value(Some(text)),
+        _ => element.set_text_content(Some(text)),
     }
 }

@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::app::browser::size::use_size;
-use crate::app::browser::throttle::use_throttled;
+use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::look::Look;
 use crate::app::state::Playback;
 use crate::base::t;
@@ -49,7 +49,7 @@ impl Past {
 /// The timeline strip.
 #[component]
 pub fn Strip(props: &StripProps) -> Html {
-    let playback = use_throttled(&props.playback);
+    let playback = use_throttled(&props.playback, READABLE);
     let svg = use_node_ref();
     let size = use_size(&svg);
     let past = use_mut_ref(Past::default);

@@ -34,6 +34,7 @@ use crate::app::state::{
 use crate::app::timeline::{Timeline, chart};
 use crate::app::use_session;
 use crate::app::widgets::buttons::sender;
+use crate::app::widgets::calm::throttled;
 use crate::base::t;
 use crate::scenario::View;
 
@@ -83,7 +84,12 @@ fn App(props: &AppProps) -> Html {
     // The table shares the sandbox's column only with the tab that can spare the room.
     let has_room = snapshot.tab().is_none_or(|it| builds && it == Tab::Events);
     let has_table = place == TablePlace::SideColumn && snapshot.shows_ballots() && has_room;
-    let table = has_table.then(|| (PARTS.stage.ballot_panel)(&snapshot, &painter, &dispatch));
+    let table = has_table.then(|| {
+        let painter = painter.clone();
+        throttled(&snapshot, &dispatch, move |page, dispatch| {
+            (PARTS.stage.ballot_panel)(page, &painter, dispatch)
+        })
+    });
     let stage = snapshot
         .previewed_view()
         .map_or(stage, |view| preview(&snapshot, &dispatch, &painter, view));
@@ -161,8 +167,8 @@ fn theatre(page: &Page, dispatch: &Dispatch, stage: Html, place: TablePlace) -> 
             { note_aloud(page) }
             { stage }
             { prompt(page, dispatch) }
-            { (PARTS.stage.status)(page, dispatch) }
-            { legend(page, dispatch, place) }
+            { throttled(page, dispatch, PARTS.stage.status) }
+            { throttled(page, dispatch, move |page, dispatch| legend(page, dispatch, place)) }
         </div>
     }
 }
@@ -206,7 +212,7 @@ fn side(page: &Page, dispatch: &Dispatch, table: Option<Html>) -> Html {
             else if shows_notes { { lesson_card(page, dispatch) } }
             // An `Option` would change the number of children, and Yew would then replace the focused card.
             { table.unwrap_or_default() }
-            if lists_values { { possible(page, dispatch) } }
+            if lists_values { { throttled(page, dispatch, possible) } }
         </aside>
     }
 }

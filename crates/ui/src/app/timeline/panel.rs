@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::Active;
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
-use crate::app::browser::throttle::use_throttled;
+use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::browser::wheel::use_wheel;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Playback};
@@ -54,7 +54,7 @@ pub struct TimelineProps {
 /// The panel, in the view that the user picks. It updates less often during playback.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let (playback, dispatch) = (use_throttled(&props.playback), &props.dispatch);
+    let (playback, dispatch) = (use_throttled(&props.playback, READABLE), &props.dispatch);
     // The user's pick, and the author's view at that time. A change of that view overrides the pick.
     let picked = use_state_eq(|| None::<(View, Option<View>)>);
     let shared = playback.session.clone();

@@ -2,7 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::app::state::{CalmRevision, Dispatch, Page};
+use crate::app::browser::throttle::use_throttled;
+use crate::app::state::{CalmRevision, Dispatch, Mode, Page};
+
+/// How long a part beside the picture may lag behind it without the reader noticing, in milliseconds.
+const MAX_LAG: f64 = 100.0;
 
 /// Draws a part of the page that changes only when the user acts.
 pub fn calm(
@@ -25,15 +29,40 @@ pub fn calm_if(
     html! { <Calm {revision} draw={Callback::from(move |()| draw(&page, &dispatch))} /> }
 }
 
+/// Draws a part that follows playback, but renders only once for a burst of events.
+pub fn throttled(
+    page: &Page,
+    dispatch: &Dispatch,
+    draw: impl Fn(&Page, &Dispatch) -> Html + 'static,
+) -> Html {
+    let (drawn, dispatch) = (page.clone(), dispatch.clone());
+    html! { <Throttled page={page.clone()} draw={Callback::from(move |()| draw(&drawn, &dispatch))} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct ThrottledProps {
+    page: Page,
+    draw: Callback<(), Html>,
+}
+
+#[component]
+fn Throttled(ThrottledProps { page, draw }: &ThrottledProps) -> Html {
+    let edits = use_throttled(&page.playback(), MAX_LAG).edits;
+    let revision = (page.time.mode == Mode::Playing).then(|| page.calm_revision());
+    html! { <Calm {revision} {edits} {draw} /> }
+}
+
 #[derive(Properties)]
 struct CalmProps {
     revision: Option<CalmRevision>,
+    #[prop_or_default]
+    edits: u32,
     draw: Callback<(), Html>,
 }
 
 impl PartialEq for CalmProps {
     fn eq(&self, other: &Self) -> bool {
-        self.revision.is_some() && self.revision == other.revision
+        self.revision.is_some() && self.revision == other.revision && self.edits == other.edits
     }
 }
 
