@@ -4,6 +4,7 @@ use paxos_scenario::history::{Run, Session};
 use paxos_scenario::scenario::text::EXAMPLE;
 use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
+use paxos_sim::simulation::{Command, Selector};
 use paxos_ui::state::{Action, ClusterAction, DeliveryAction, OpenAction, TimeAction};
 use paxos_view::view::broadcasts::{Exchange, broadcasts, left_behind};
 
@@ -181,4 +182,14 @@ fn picking_a_round_after_an_undo_keeps_a_proposer_that_has_joined() {
     assert_eq!((count(&before), count(&user.run())), (6, 6));
     user.undo();
     assert_eq!(user.run().id(), before.id());
+}
+
+#[test]
+fn a_broadcast_tells_a_lost_message_from_a_delivered_one() {
+    let mut user = open_servers_for_manual_delivery();
+    start(&mut user, "S1", None);
+    let message = Selector::Id(broadcasts(&user.run())[0].waiting()[0]);
+    user.edit(ClusterAction::Do(Command::Drop { message }));
+    deliver(&mut user, "S1", Kind::Prepare, &["S3"]);
+    assert_eq!(broadcasts(&user.run())[0].lost, [user.id("S1")]);
 }

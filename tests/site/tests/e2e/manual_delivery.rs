@@ -138,6 +138,25 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
 }
 
 #[test]
+fn dragging_a_message_to_its_receiver_delivers_it() {
+    browser_test(async |page| {
+        page.set_viewport(390, 844).await;
+        page.open("?goal=outvoted").await;
+        stop_timers(&page, 550).await;
+        click_action(&page, "P proposes").await;
+        let (from, to) = (
+            message_position(&page, "Prepare").await,
+            page.position_of("A").await,
+        );
+        page.drag(Pointer::Touch, from, to).await;
+        page.wait_until("A has promised", async |page| {
+            page.eval("return document.querySelector('.acts li button:disabled:not(.lost)')?.textContent === 'A'").await
+        })
+        .await;
+    });
+}
+
+#[test]
 fn keys_deliver_and_drop_messages_without_losing_the_focus() {
     browser_test(async |page| {
         page.open("?goal=outvoted").await;

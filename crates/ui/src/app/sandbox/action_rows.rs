@@ -138,7 +138,13 @@ impl Rows<'_> {
         };
         let peer = |&(process, message): &(_, Option<MessageId>)| {
             let Some(id) = message else {
-                return html! { <button type="button" disabled=true>{ self.name(process) }</button> };
+                let is_lost = broadcast.lost.contains(&process);
+                let title = if is_lost {
+                    t!("The message was lost.")
+                } else {
+                    t!("The message has arrived.")
+                };
+                return html! { <button type="button" class={classes!(is_lost.then_some("lost"))} {title} disabled=true>{ self.name(process) }</button> };
             };
             let chooses = self
                 .actions

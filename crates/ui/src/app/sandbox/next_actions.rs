@@ -75,7 +75,7 @@ pub fn NextActions(props: &PainterProps) -> Html {
                     <button type="button" aria-expanded={is_unfolded.to_string()} disabled={left_behind == 0} onclick={toggle(&is_unfolded)}>
                         { t!("{count} left behind" | "{count} left behind", count = left_behind) }
                     </button>
-                    <label class="check"><input type="checkbox" checked={*has_replies} onclick={toggle(&has_replies)} /><span>{ t!("With replies") }</span></label>
+                    <label class="check" title={t!("A button in this list also delivers the replies to its messages.")}><input type="checkbox" checked={*has_replies} onclick={toggle(&has_replies)} /><span>{ t!("With replies") }</span></label>
                     <button type="button" onclick={pick_at_random(&actions, off, dispatch)} aria-disabled={off.is_some().to_string()}
                         title={t!("Pick one at random")}>{ t!("Surprise me") }</button>
                 </div>

@@ -1,15 +1,13 @@
 //! Gestures on the *stage*, the picture of the cluster, other than dragging a process: panning, pinching, drawing a
 //! partition line, and clicking or flicking a message or network link.
 //!
-//! To *flick* a message is to drag it away, which drops it in manual delivery. A *card* is the popover of the selected
-//! item. `Frame::parts` converts pixels to fractions of the stage's size.
+//! A *card* is the popover of the selected item. `Frame::parts` converts pixels to fractions of the stage's size.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, SvgGraphicsElement, SvgTransform};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
@@ -19,17 +17,16 @@ use crate::app::state::{
     Action, ClusterAction, Dispatch, NoticeAction, Page, StageItem, Tool, ViewAction,
 };
 use crate::base::{ProcessId, t};
-use crate::simulation::{Command, MessageId, Selector};
+use crate::simulation::{Command, MessageId};
 use crate::view::area::Area;
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, length};
 
 use super::drag::{Positions, on_stage};
+use super::flick::Flick;
 
 /// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 5.0;
-/// A message that is dragged more pixels than this is dropped from the network.
-const FLICK: f64 = 44.0;
 /// The tool that drops a message takes the nearest one within this many pixels.
 const REACH: f64 = 80.0;
 /// The duration of a long press, which opens a card, in milliseconds.
@@ -47,8 +44,8 @@ struct Gesture {
     item: Option<StageItem>,
     /// The partition line being drawn.
     line: Option<(Point, Point)>,
-    /// The transform of the message being flicked, and its original position.
-    flicked: Option<(SvgTransform, Point)>,
+    /// The message being dragged.
+    flicked: Option<Flick>,
     /// The timer that opens the card after a long press.
     long: Option<Timeout>,
 }
@@ -157,9 +154,7 @@ impl Stage {
             };
         }
         if gesture.pointers.is_empty() && gesture.item.is_some() && self.tool == Tool::Drag {
-            gesture.flicked = flight
-                .filter(|_| self.is_manual)
-                .and_then(|flight| place_of(&flight));
+            gesture.flicked = flight.and_then(|node| self.pick_up(node, at));
             gesture.long = Some(self.card_of(gesture.item));
         } else {
             // A second finger cancels the flick and the long press.
@@ -193,12 +188,8 @@ impl Stage {
             return;
         }
         gesture.long = None;
-        if let (Some((slide, home)), Some(origin)) = (&gesture.flicked, gesture.origin) {
-            let _ = slide.set_translate(
-                (home.x + at.x - origin.x) as f32,
-                (home.y + at.y - origin.y) as f32,
-            );
-            return;
+        if let Some(flick) = &gesture.flicked {
+            return flick.follow(at);
         }
         let before = std::mem::replace(&mut gesture.pointers[index].1, at);
         if let Some((start, _)) = gesture.line {
@@ -238,10 +229,6 @@ impl Stage {
             return;
         }
         let mut ended = std::mem::take(&mut *gesture);
-        let far = ended.origin.map_or(0.0, |from| {
-            let at = on_stage(&self.svg, event);
-            length(at.x - from.x, at.y - from.y)
-        });
         // Whether a long press has already opened the card, in which case releasing does nothing.
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
@@ -259,20 +246,20 @@ impl Stage {
                     hit.map(|(id, _)| StageItem::Process(id)),
                 )));
             }
-            // In manual delivery, a click delivers the message or with Alt duplicates it, and a flick drops it.
-            (None, moved) if ended.flicked.is_some() => match ended.item {
-                Some(StageItem::Message(id)) if !moved || far > FLICK => {
-                    let message = Selector::Id(id);
-                    let command = match moved {
-                        true => Command::Drop { message },
-                        false if event.alt_key() => Command::Duplicate { message },
-                        false => Command::Deliver { message },
-                    };
-                    self.dispatch
-                        .dispatch(Action::Cluster(ClusterAction::Do(command)));
+            (None, moved) if ended.flicked.is_some() => {
+                let command = ended.flicked.as_ref().and_then(|flick| {
+                    if moved {
+                        return flick.command(on_stage(&self.svg, event));
+                    }
+                    Some(flick.clicked(event.alt_key()))
+                });
+                match command {
+                    Some(command) => self
+                        .dispatch
+                        .dispatch(Action::Cluster(ClusterAction::Do(command))),
+                    None => ended.put_back(),
                 }
-                _ => ended.put_back(),
-            },
+            }
             (None, false) => {
                 let card = Action::View(ViewAction::Select(ended.item));
                 self.dispatch.dispatch(card);
@@ -289,6 +276,21 @@ impl Stage {
         now.line = None;
         now.put_back();
         self.render.force_update();
+    }
+
+    /// Starts to drag a message, if manual delivery is on.
+    fn pick_up(&self, node: Element, at: Point) -> Option<Flick> {
+        let (true, Some(StageItem::Message(id))) = (self.is_manual, message(&node)) else {
+            return None;
+        };
+        let flights = self.painter.flights.borrow();
+        let path = flights
+            .iter()
+            .map(|it| &it.trajectory)
+            .find(|it| it.envelope.id == id)?;
+        let mut figures = self.positions.figures(self.frame).into_iter();
+        let (_, receiver) = figures.find(|&(id, _)| id == path.envelope.to)?;
+        Flick::new(id, node, at, path.way, Area::around(receiver))
     }
 
     /// Returns the node of the message under the pointer. Touch targets overlap, so the nearest one wins.
@@ -346,23 +348,11 @@ impl Stage {
 impl Gesture {
     /// Cancels the long press and the flick, and returns the flicked message to its original position.
     fn put_back(&mut self) {
-        if let Some((slide, home)) = self.flicked.take() {
-            let _ = slide.set_translate(home.x as f32, home.y as f32);
+        if let Some(flick) = self.flicked.take() {
+            flick.put_back();
         }
         self.long = None;
     }
-}
-
-/// Returns the transform of a message's node, and its position.
-fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
-    let drawn = flight.dyn_ref::<SvgGraphicsElement>()?;
-    let slide = drawn.transform().base_val().get_item(0).ok()?;
-    let matrix = slide.matrix();
-    let at = Point {
-        x: f64::from(matrix.e()),
-        y: f64::from(matrix.f()),
-    };
-    Some((slide, at))
 }
 
 /// Returns the processes on either side of a line.

@@ -9,6 +9,7 @@ mod arrivals;
 mod background;
 pub(super) mod canvas;
 pub(super) mod drag;
+mod flick;
 pub(super) mod flights;
 mod glide;
 mod overlays;
@@ -43,7 +44,7 @@ use crate::view::description::{Described as _, Moment, Placement};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
-use crate::view::scene::{self, Focus, Scene, has_too_many_links};
+use crate::view::scene::{self, Focus, Item, Layer, Scene, has_too_many_links};
 
 use background::use_background;
 use canvas::{Listeners, Motion, stage_classes, use_layers};
@@ -151,6 +152,14 @@ pub fn Stage(props: &StageProps) -> Html {
         placement,
         focus(page, &picked, page.spotlight(run)),
     );
+    scene.items.sort_by_key(|item| tab_order(item, setup));
+    let lifted = dragged.and_then(|(id, _)| {
+        let mut items = scene.items.iter();
+        items.find(|item| (item.layer, item.index) == (Layer::Processes, id.0))
+    });
+    // Moving the card's own node to the top would end the drag, so a copy covers the other cards.
+    let lifted = lifted
+        .map(|item| html! { <g class="lifted" aria-hidden="true">{ markup(&item.drawing) }</g> });
     // `written` lists the areas that already have text. Each overlay avoids them, and then adds its own areas.
     let retries = overlays::timers(page, cluster, placement, &scene);
     scene.written.extend(retries.iter().map(|(area, _)| area));
@@ -201,6 +210,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
             { hints(page, cluster, setup) }
+            { lifted.unwrap_or_default() }
         </svg>
         <div class="value-fields" inert={page.stage.tool != Tool::Drag} onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
             oncontextmenu={background.menu.clone()}>
@@ -209,6 +219,15 @@ pub fn Stage(props: &StageProps) -> Html {
         </div>
         { popover(page, dispatch, anchor, overlays::has_fields(page, run, frame)) }
         </>
+    }
+}
+
+/// Orders processes as the layout does: proposers, then acceptors, then the others.
+fn tab_order(item: &Item, setup: &Setup) -> u8 {
+    match setup.processes.get(usize::from(item.index)) {
+        Some(spec) if item.layer == Layer::Processes && spec.roles.acceptor => 1,
+        Some(spec) if item.layer == Layer::Processes && !spec.roles.proposer => 2,
+        _ => 0,
     }
 }
 

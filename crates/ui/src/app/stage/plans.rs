@@ -87,7 +87,7 @@ pub fn plans(
                 name = look.names.name(id),
                 time = at
             ),
-            None => t!("will {action} at {time} ms ×", time = at),
+            None => t!("{action} at {time} ms ×", time = at),
         };
         let is_free = |area: &Area| {
             let nodes = figures.iter().map(|&figure| Area::around(figure));

@@ -125,6 +125,14 @@ impl Way {
         }
     }
 
+    /// Returns the point of the segment that is nearest to another point.
+    #[doc(hidden)]
+    pub fn nearest_to(&self, point: Point) -> Point {
+        let (dx, dy) = (self.end.x - self.start.x, self.end.y - self.start.y);
+        let along = (point.x - self.start.x) * dx + (point.y - self.start.y) * dy;
+        self.at(within(along / (dx * dx + dy * dy).max(1e-9), 0.0, 1.0))
+    }
+
     /// Returns the point at this fraction of the segment.
     pub fn at(&self, share: f64) -> Point {
         Point {

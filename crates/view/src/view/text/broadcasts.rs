@@ -21,6 +21,9 @@ pub struct Broadcast<M> {
     pub is_reply: bool,
     /// The receiver of each request or the sender of each reply, with the message while it is waiting.
     pub peers: Vec<(ProcessId, Option<MessageId>)>,
+    /// The peers whose messages were lost.
+    #[doc(hidden)]
+    pub lost: Vec<ProcessId>,
     /// Whether the user has moved on, after delivering a part of it or after its sender has started a newer ballot.
     pub is_left_behind: bool,
     /// The index of the broadcast that these messages answer, or else this one's own.
@@ -91,6 +94,7 @@ pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
                         first: message.clone(),
                         is_reply,
                         peers: Vec::new(),
+                        lost: Vec::new(),
                         is_left_behind: false,
                         exchange: answered.unwrap_or(index),
                     });
@@ -105,7 +109,11 @@ pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
                 let Some((index, place)) = places.remove(&message.id.0) else {
                     continue;
                 };
-                all[index].peers[place].1 = None;
+                let (peer, _) = all[index].peers[place];
+                all[index].peers[place] = (peer, None);
+                if matches!(event.fact, Fact::Lost { .. }) {
+                    all[index].lost.push(peer);
+                }
                 all[index].is_left_behind |= matches!(event.fact, Fact::Delivered(_));
                 (handled, latest_exchange) = (Some((message, index)), Some(all[index].exchange));
             }
