@@ -19,6 +19,12 @@ impl<P: Protocol> Cluster<P> {
         self.setup.workload.is_some()
     }
 
+    /// Returns whether a text, without its number, is one that those clients send.
+    #[doc(hidden)]
+    pub fn is_workload_command(&self, text: &str) -> bool {
+        self.has_workload() && COMMANDS.contains(&text)
+    }
+
     /// Schedules the next command of a client that has just started or received a reply.
     pub(super) fn pause_client(&mut self, process: ProcessId) {
         if let Some(pause) = self.setup.workload

@@ -107,6 +107,12 @@ fn the_live_clusters_commands_look_different() {
     let cells =
         BTreeSet::from_iter((0..count as u32).map(|value| in_cell(&cluster, Value(value)).0));
     assert!(count > 2 && cells.len() == count, "{cells:?}");
+    assert!(
+        cells
+            .iter()
+            .all(|cell| cell.starts_with('#') || cell == "no-op"),
+        "{cells:?}"
+    );
 }
 
 #[test]

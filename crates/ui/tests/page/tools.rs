@@ -184,6 +184,7 @@ fn the_suggestions_lead_to_two_chosen_values() {
         Mutation::OwnValueAlways.into(),
         true,
     ));
+    assert_eq!(label(&user).unwrap(), "Find a failing run");
     user.act(Action::Time(TimeAction::RunTo(Millis(1_000))));
     assert_eq!(label(&user).unwrap(), "Find a failing run");
     user.propose("Q", "World");

@@ -48,6 +48,11 @@ fn the_page_notices_when_an_exercise_is_done() {
         .await;
         page.button(&next_lesson("log-gap")).await;
         assert_eq!(page.axe_violations().await, [""; 0]);
+        page.reload().await;
+        page.wait_until("the exercise is still done", async |page| {
+            texts(page, ".now h2").await == ["✓ Exercise done"]
+        })
+        .await;
     });
 }
 

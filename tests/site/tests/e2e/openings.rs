@@ -108,18 +108,20 @@ fn an_early_drag_moves_its_process() {
     });
 }
 
+/// Presses Play on the front page while the app is held back.
+async fn play_early(page: &Page) -> Page {
+    let page = open_held(page, "", "").await;
+    page.click_button(&format!("Play lesson 1 of {}", course().len()))
+        .await;
+    let is_waiting = "document.querySelector('.opening [aria-busy]')";
+    wait_for_js(&page, "the lesson waits", is_waiting).await;
+    page
+}
+
 #[test]
 fn play_shows_the_first_lesson_before_the_app_has_arrived() {
     browser_test(async |page| {
-        let page = open_held(&page, "", "").await;
-        page.click_button(&format!("Play lesson 1 of {}", course().len()))
-            .await;
-        wait_for_js(
-            &page,
-            "the lesson waits",
-            "document.querySelector('.opening [aria-busy]')",
-        )
-        .await;
+        let page = play_early(&page).await;
         let before = picture(&page).await;
         assert!(visible_text(&page).await.contains("One value"));
         take_over(&page).await;
@@ -132,15 +134,7 @@ fn play_shows_the_first_lesson_before_the_app_has_arrived() {
 #[test]
 fn an_early_tap_on_the_menu_opens_it_after_play() {
     browser_test(async |page| {
-        let page = open_held(&page, "", "").await;
-        page.click_button(&format!("Play lesson 1 of {}", course().len()))
-            .await;
-        wait_for_js(
-            &page,
-            "the lesson waits",
-            "document.querySelector('.opening .opener')",
-        )
-        .await;
+        let page = play_early(&page).await;
         page.click_button("More").await;
         take_over(&page).await;
         wait_for_js(

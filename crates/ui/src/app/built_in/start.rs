@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::lessons::challenges::challenges_dialog;
 use super::session::autosave::use_autosave;
 use super::session::browser_history::{current_entry, use_browser_history};
-use super::session::progress::seen;
+use super::session::progress::{Progress, seen};
 use super::session::storage::{load_in_background, load_session};
 use super::session::tab_session;
 use super::shell::front_page::{is_open, show_front, use_front};
@@ -26,6 +26,7 @@ use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
 use crate::app::state::Tab;
 use crate::app::state::{Action, Dialog, OpenAction, Page, Screen, has_tools};
 use crate::history::{Run, Session};
+use crate::scenario::Scenario;
 use crate::view::address::{self, Wanted};
 
 /// Like [`run`](super::super::run), but only for an embed without `controls="full"` or a comparison. An executable that
@@ -145,6 +146,10 @@ pub fn open(wanted: &Wanted) -> Page {
             page
         }
     };
+    let is_seen = |lesson: &Scenario| Progress::read().has_seen(&lesson.id);
+    if tab_session::is_reload() && page.is_experiment() && page.lesson().is_some_and(is_seen) {
+        page.resume_exercise();
+    }
     restore_panels(&mut page);
     tab_session::restore_drafts(&mut page);
     tab_session::finish_opening();

@@ -5,7 +5,7 @@
 use icondata_lu::{LuRotateCcw, LuStepBack, LuStepForward};
 use yew::prelude::*;
 
-use crate::app::lessons::note::Ring;
+use crate::app::lessons::note::ReadingBar;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::{is_at_start, step_buttons};
 use crate::app::playback::painter::Painter;
@@ -31,7 +31,7 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
             { back }
             { play(page, run, dispatch) }
             { next }
-            { reading_ring(page, run) }
+            { reading_bar(page, run) }
             { scrubber(page, dispatch, painter) }
             if page.is_changed_by_reader(run) {
                 { IconButton { class: "again", ..IconButton::new(LuRotateCcw, t!("Start over")) }.sending(dispatch, Action::Time(TimeAction::Restart)) }
@@ -82,11 +82,11 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     button.draw(page, dispatch)
 }
 
-/// Draws a ring around the Next button that counts down the time for reading the current note.
-fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
+/// Draws a bar on the Next button that counts down the time for reading the current note.
+fn reading_bar(page: &Page, run: &Run) -> Option<Html> {
     let time = page.reading_time()?;
     // The key restarts the countdown for each note.
-    Some(html! { <Ring key={page.latest_note(run).unwrap_or_default()} {time} /> })
+    Some(html! { <ReadingBar key={page.latest_note(run).unwrap_or_default()} {time} /> })
 }
 
 /// Draws the number of the current note and the total.

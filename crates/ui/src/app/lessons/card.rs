@@ -19,7 +19,7 @@ use crate::base::t;
 use crate::history::Run;
 use crate::simulation::visible;
 
-use super::note::{Ring, caption, takeaway};
+use super::note::{ReadingBar, caption, takeaway};
 use super::quiz::{self, answers};
 use crate::app::browser::focus::{focus_next_button, focusing, focusing_stage};
 use crate::app::state::{
@@ -193,7 +193,7 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         <button type="button" class="next" title={t!("Next note (N)")} {onclick}>
             { t!("Next") }
             if let Some(time) = page.reading_time() {
-                <Ring key={page.latest_note(run).unwrap_or_default()} {time} />
+                <ReadingBar key={page.latest_note(run).unwrap_or_default()} {time} />
             }
         </button>
     }

@@ -207,14 +207,14 @@ fn ScrollToStart() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct RingProps {
+pub struct ReadingBarProps {
     /// How long the note takes to read, in milliseconds.
     pub time: u32,
 }
 
-/// A ring on the Next button that counts down the note's reading time.
+/// A bar on the Next button that grows for as long as the note takes to read.
 #[component]
-pub fn Ring(props: &RingProps) -> Html {
+pub fn ReadingBar(props: &ReadingBarProps) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();
@@ -224,9 +224,5 @@ pub fn Ring(props: &RingProps) -> Html {
             }
         });
     }
-    html! {
-        <span class="ring" ref={node} aria-hidden="true">
-            <svg viewBox="0 0 24 24"><circle cx="12" cy="12" r="9" pathLength="100" /></svg>
-        </span>
-    }
+    html! { <span class="reading" ref={node} aria-hidden="true" /> }
 }

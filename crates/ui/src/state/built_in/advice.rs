@@ -64,15 +64,14 @@ impl Page {
             return None;
         }
         let forecast = self.forecast();
-        let first = |kind| forecast.marks.iter().find(|&&(mark, _)| mark == kind);
-        if let Some(&(_, at)) = first(Mark::Conflict) {
+        let mut marks = forecast.marks.iter();
+        if let Some(&(_, at)) = marks.find(|&&(mark, _)| mark == Mark::Conflict) {
             let skip = Action::Time(TimeAction::RunTo(at));
             return Some((t!("Skip to the failure").into(), skip));
         }
-        // This run will not show the bug: it has chosen a value, or never will.
-        let is_stuck = first(Mark::Choice).is_none() && !run.is_fresh() && !self.is_manual();
-        let is_harmless =
-            (cluster.chosen().is_some() || is_stuck) && Self::violation(run).is_none();
+        // In manual delivery, the user can still cause the failure until a value is chosen.
+        let is_settled = !self.is_manual() || cluster.chosen().is_some();
+        let is_harmless = is_settled && Self::violation(run).is_none();
         let check = Action::View(ViewAction::StartCheck);
         is_harmless.then(|| (t!("Find a failing run").into(), check))
     }

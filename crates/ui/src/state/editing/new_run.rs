@@ -404,7 +404,7 @@ impl Page {
         let change = Change {
             why: t!("Removed from the script.").into(),
             because: t!("Nothing has happened yet"),
-            summary: mark!("With your own script."),
+            summary: mark!("With your own changes."),
         };
         self.begin(scenario, Some(change));
         true

@@ -100,6 +100,14 @@ impl Page {
         self.update_bookmark();
     }
 
+    /// Offers the bookmarked lesson's exercise, because the user has reached its last note on an earlier page.
+    pub fn resume_exercise(&mut self) {
+        if let Some(bookmark) = &mut self.notes.bookmark {
+            bookmark.has_ended = true;
+        }
+        self.check_exercise();
+    }
+
     /// Returns the experiment that a lesson suggests in its last note, once the user has reached that note.
     pub fn suggestion(&self) -> Option<String> {
         let lesson = &self

@@ -202,7 +202,7 @@ impl Caption<'_> {
                 let (value, voters) = (names.value(vote.value), self.acceptors(voted_by));
                 match (slot, before) {
                     (_, Some(before)) if before.value != vote.value => {
-                        tp!("{value} is chosen too, because a quorum has voted for it: {voters}.")
+                        tp!("{value} is chosen too, because the votes of {voters} make a quorum.")
                     }
                     (_, Some(_)) => tp!(
                         "Ballot {ballot} chooses {value} again, so the decision stands.",
@@ -211,7 +211,7 @@ impl Caption<'_> {
                     (Some(slot), _) => {
                         tp!("{value} is chosen for slot {slot}, because {voters} voted for it.")
                     }
-                    _ => tp!("{value} is chosen, because a quorum has voted for it: {voters}."),
+                    _ => tp!("{value} is chosen, because the votes of {voters} make a quorum."),
                 }
             }
             Fact::BacksOff {
@@ -246,7 +246,7 @@ impl Caption<'_> {
             ),
             Turn::Adopts(adoption, value) => self.adoption(process, adoption, value),
             Turn::IsElected(quorum, ballot) => tp!(
-                "{me} becomes the leader, because {acceptors} promised {ballot} for all slots.",
+                "{me} has become the leader, because {acceptors} promised {ballot} for all slots.",
                 acceptors = self.acceptors(quorum),
                 ballot = names.ballot(ballot)
             ),

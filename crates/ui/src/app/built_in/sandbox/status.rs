@@ -7,7 +7,7 @@ use crate::app::rich_text::{th, with_label, with_space};
 use crate::base::i18n::{full_stop, sentences};
 use crate::base::{Ballot, ProcessId, Value, Vote, t, tp};
 use crate::history::Run;
-use crate::protocol::{Invariant, ProtocolName, Tally};
+use crate::protocol::{Invariant, Tally};
 use crate::simulation::{Cluster, Obstacle, Phrase};
 use crate::view::letters::columns;
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
@@ -146,11 +146,14 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 
 /// Draws the button that opens the list of the values that can still be chosen.
 fn what_can_be(page: &Page, run: &Run, dispatch: &Dispatch) -> Option<Html> {
-    let is_open = run.cluster().chosen().is_none()
-        && run.scenario().setup.protocol == ProtocolName::Paxos
-        && run.scenario().setup.rules().is_empty();
-    let is_offered = page.is_sandbox() && page.tells_possible() && !run.is_fresh();
-    (is_offered && is_open).then(|| {
+    let is_open = run.cluster().chosen().is_none() && !run.is_fresh();
+    let has_answer = || {
+        page.forecast()
+            .bands
+            .iter()
+            .any(|band| !band.label.is_empty())
+    };
+    (is_open && page.is_sandbox() && page.tells_possible() && has_answer()).then(|| {
         let onclick = press(dispatch, Action::View(ViewAction::ShowTab(Tab::Events)));
         html! { <button type="button" class="asks" {onclick}>{ t!("Possible values") }</button> }
     })

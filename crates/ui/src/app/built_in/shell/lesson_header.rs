@@ -11,7 +11,7 @@ use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
 use crate::app::shell::header::site_items;
-use crate::app::state::{Action, Dispatch, Page, Screen, ScreenAction, Tab, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, Runs, Screen, ScreenAction, Tab, ViewAction};
 use crate::app::timeline::any_rule;
 use crate::app::widgets::buttons::{IconButton, press};
 use crate::app::widgets::menu::Menu;
@@ -27,12 +27,15 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
     leave.class = "leave";
     let leave = leave.draw(enter.reform(focusing_stage));
     let details = IconButton::new(icondata_lu::LuPanelRight, t!("Events and rules"));
+    // A counterexample is the user's own finding, so Share stays in sight.
+    let is_own = page.checked_run().is_some();
     html! {
         <header class="top lesson">
             { brand(dispatch) }
             <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, run) }</span></p>
             { lessons_button(page, dispatch) }
             { leave.clone() }
+            if is_own { { share(page, dispatch) } }
             <Menu class="popup">
                 // This button is repeated in the menu for phones, which have no room for it in the header.
                 { leave }
@@ -40,7 +43,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
                 { any_rule(dispatch) }
                 { quiz_item(page, dispatch) }
                 { presents(dispatch) }
-                { share(page, dispatch) }
+                if !is_own { { share(page, dispatch) } }
                 { speed(page, dispatch) }
                 { site_items(page, dispatch, theme) }
             </Menu>

@@ -172,8 +172,11 @@ pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
     let end = command.rfind(" #").filter(is_number);
     let (words, number) = command.split_at(end.unwrap_or(command.len()));
     let is_change = cluster.membership().is_some_and(|all| all.is_change(value));
-    if !number.is_empty() && !is_change && cluster.has_workload() {
-        return (numbered(words, &number[2..]), "");
+    if cluster.is_workload_command(words) {
+        return (
+            numbered(words, number.strip_prefix(" #").unwrap_or("1")),
+            "",
+        );
     }
     let short = SHORT.iter().filter(|_| is_change);
     let abbreviate = |text: String, (long, short): &(&str, &str)| text.replacen(long, short, 1);
