@@ -152,7 +152,7 @@ pub fn Stage(props: &StageProps) -> Html {
         placement,
         focus(page, &picked, page.spotlight(run)),
     );
-    scene.items.sort_by_key(|item| tab_order(item, setup));
+    scene.items.sort_by_cached_key(|item| tab_order(item, setup));
     let lifted = dragged.and_then(|(id, _)| {
         let mut items = scene.items.iter();
         items.find(|item| (item.layer, item.index) == (Layer::Processes, id.0))
@@ -223,7 +223,7 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// Orders processes as the layout does: proposers, then acceptors, then the others.
-fn tab_order(item: &Item, setup: &Setup) -> u8 {
+fn tab_order(item: &Item, setup: &Setup) -> u64 {
     match setup.processes.get(usize::from(item.index)) {
         Some(spec) if item.layer == Layer::Processes && spec.roles.acceptor => 1,
         Some(spec) if item.layer == Layer::Processes && !spec.roles.proposer => 2,
