@@ -69,7 +69,10 @@ async function liveCluster(visit) {
 /** @param {Visit} visit */
 async function counterexample(visit) {
   await visit.open('?scenario=quorums-that-do-not-meet');
-  if ((await visit.page.locator('.builds').count()) === 0) await visit.click('Open in sandbox');
+  if ((await visit.page.locator('.builds').count()) === 0) {
+    if ((await visit.page.getByRole('button', { name: 'Open in sandbox' }).count()) === 0) await visit.click('More');
+    await visit.click('Open in sandbox');
+  }
   await visit.panel('Check every schedule');
   await visit.click('Check');
   await visit.click('Play it');
