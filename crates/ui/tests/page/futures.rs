@@ -63,7 +63,12 @@ fn the_bands_narrow_before_a_value_is_chosen() {
     let labels = Vec::from_iter(forecast.bands.iter().map(|band| band.label.as_str()));
     assert_eq!(
         labels,
-        ["any value", "coffee or tea", "only tea", "tea is chosen"]
+        [
+            "any value can be chosen",
+            "coffee or tea can be chosen",
+            "only tea can be chosen",
+            "tea is chosen"
+        ]
     );
 }
 

@@ -153,7 +153,7 @@ pub fn TextPanel(PageProps { page, dispatch }: &PageProps) -> Html {
             <header>
                 <h2 id="script-title" class="unseen">{ t!("Text") }</h2>
                 <button type="button" disabled={text.is_empty()} onclick={oncopy}>{ t!("Copy as Markdown") }</button>
-                <button type="button" class="primary" disabled={text.is_empty() || problem.is_some()}
+                <button type="button" disabled={text.is_empty() || problem.is_some()}
                     onclick={press(dispatch, open(Dialog::Share))}>{ t!("Publish") }</button>
             </header>
             { editor(page, dispatch, &text, playing, problem.map(|problem| problem.line), &compiled.warnings) }

@@ -67,6 +67,15 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         };
         html! { <text {class} x={x(at)} y="10">{ sign }</text> }
     };
+    // A note's dot gives way to the sign of what happens there.
+    let is_covered = |&(mark, at): &(Mark, Millis)| {
+        let is_near =
+            |other: Millis| other.0.abs_diff(at.0) <= (end.0 - start) / MAX_MARKS_ACROSS / 2;
+        mark == Mark::Note
+            && marks
+                .iter()
+                .any(|&(kind, other)| kind != mark && is_near(other))
+    };
     let branch = run.branch();
     let says = t!(
         "{now} of {end}",
@@ -78,7 +87,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <svg aria-hidden="true">
                 if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="23" y2="23" /> }
                 if page.is_sandbox() && page.tells_possible() { { bands(&forecast, played, end, &share) } }
-                { for marks.iter().map(mark) }
+                { for marks.iter().filter(|it| !is_covered(it)).map(mark) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
                 title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />

@@ -152,7 +152,9 @@ pub fn Stage(props: &StageProps) -> Html {
         placement,
         focus(page, &picked, page.spotlight(run)),
     );
-    scene.items.sort_by_cached_key(|item| tab_order(item, setup));
+    scene
+        .items
+        .sort_by_cached_key(|item| tab_order(item, setup));
     let lifted = dragged.and_then(|(id, _)| {
         let mut items = scene.items.iter();
         items.find(|item| (item.layer, item.index) == (Layer::Processes, id.0))

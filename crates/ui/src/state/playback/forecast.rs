@@ -10,6 +10,7 @@ use std::sync::Arc;
 use paxos_scenario::possible::{self, Possible};
 
 use crate::Active;
+use crate::base::t;
 use crate::history::{BranchId, Position, Run, RunId};
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
@@ -225,7 +226,11 @@ fn bands(run: &Run) -> Vec<Band> {
             Ok(Possible::Only(_)) => "narrowed",
             _ => "",
         },
-        label: band.answer.map_or(String::new(), |it| it.label(&names)),
+        label: match &band.answer {
+            Ok(chosen @ Possible::Chosen(_)) => chosen.label(&names),
+            Ok(open) => t!("{values} can be chosen", values = open.label(&names)),
+            Err(_) => String::new(),
+        },
     };
     possible::bands(run).into_iter().map(band).collect()
 }
