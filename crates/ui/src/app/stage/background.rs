@@ -280,7 +280,10 @@ impl Stage {
 
     /// Starts to drag a message, if manual delivery is on.
     fn pick_up(&self, node: Element, at: Point) -> Option<Flick> {
-        let (true, Some(StageItem::Message(id))) = (self.is_manual, message(&node)) else {
+        if !self.is_manual {
+            return None;
+        }
+        let StageItem::Message(id) = message(&node)? else {
             return None;
         };
         let flights = self.painter.flights.borrow();
