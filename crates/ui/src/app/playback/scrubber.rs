@@ -99,7 +99,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
 /// percent.
 fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) -> f64) -> Html {
     // A narrower band, in percent, would show only a letter of its label.
-    const MIN_LABELED: f64 = 18.0;
+    const MIN_LABELED: f64 = 25.0;
     let ends = forecast.bands.iter().skip(1).map(|band| band.from);
     let bands = forecast.bands.iter().zip(ends.chain([end]));
     let bands = bands.filter_map(|(band, to)| {

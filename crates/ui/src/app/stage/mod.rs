@@ -204,9 +204,10 @@ pub fn Stage(props: &StageProps) -> Html {
             onpointerdown={background.down.clone()} onpointermove={background.pointer_move.clone()}
             onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}
             ontouchend={cancel_click} ondragstart={|event: DragEvent| event.prevent_default()}>
+            // A cross on top of another message would seem to be about that one.
+            if let Some(crosses) = crosses { <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g> }
             { layers }
             { plans::draw(plans, setup, dispatch) }
-            if let Some(crosses) = crosses { <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g> }
             if let Some((from, to)) = background.line() { <path class="parting" d={format!("M{from}L{to}")} /> }
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>

@@ -44,7 +44,7 @@ impl Change {
 
     /// Describes a change of the rules, quorums or settings, after which the same commands run in the same cluster.
     pub(in crate::state) fn of_rules(why: String, because: &'static str) -> Self {
-        let summary = mark!("The same cluster with different rules.");
+        let summary = mark!("With changed rules or settings.");
         Self {
             why,
             because,

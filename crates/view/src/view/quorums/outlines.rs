@@ -165,11 +165,11 @@ pub(crate) fn label(names: &Names, quorum: &PartialQuorum, frame: Frame) -> Stri
     if quorum.ballot.is_none() {
         return t!("{value} is chosen");
     }
-    let ballot = names.ballot_text(quorum.ballot);
     // On a phone, two labels must fit side by side.
     if frame.compact() {
-        return t!("a chosen value" @ "{value} in {ballot}");
+        return t!("{value} chosen");
     }
+    let ballot = names.ballot_text(quorum.ballot);
     t!("{value} chosen in {ballot}")
 }
 
