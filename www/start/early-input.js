@@ -30,7 +30,7 @@ function repeatDrag(process, from, to) {
 
 /**
  * Starts recording, and returns the function that repeats the input. A control acts once, however often an impatient
- * reader has pressed it, unless each press adds a process.
+ * reader has pressed it.
  * @param {HTMLElement} screen
  * @param {boolean} isPlaying whether Play has been pressed already
  * @param {AbortSignal} signal ends the recording
@@ -45,11 +45,10 @@ export function recordInput(screen, isPlaying, signal) {
     document.documentElement.dataset.waiting = '';
     pending.set(id, repeat);
   };
-  const click = (/** @type {Event} */ event) => {
-    const control = /** @type {Element} */ (event.target).closest(CONTROLS);
+  const click = (/** @type {Event} */ { target }) => {
+    const control = /** @type {Element} */ (target).closest(CONTROLS);
     if (!control || control.matches('input, select')) return;
-    const id = control.matches('.place') ? event : control;
-    wait(control, app => counterpart(app, control)?.dispatchEvent(new MouseEvent('click', { bubbles: true })), id);
+    wait(control, app => counterpart(app, control)?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
   };
   /** @type {{ process: Element | null, from: PointerEvent } | undefined} */
   let held;

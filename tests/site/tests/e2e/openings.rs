@@ -94,19 +94,6 @@ fn an_early_next_waits_and_then_acts_once() {
 }
 
 #[test]
-fn each_early_press_of_add_adds_a_process() {
-    browser_test(async |page| {
-        let page = open_held(&page, "", "").await;
-        for name in ["Let me build", "Add acceptor", "Add acceptor"] {
-            page.click_button(name).await;
-        }
-        take_over(&page).await;
-        let has_fifth = "document.querySelector('[data-process=E]')";
-        wait_for_js(&page, "there are five acceptors", has_fifth).await;
-    });
-}
-
-#[test]
 fn an_early_drag_moves_its_process() {
     browser_test(async |page| {
         let page = open_held(&page, "?scenario=hello", "").await;

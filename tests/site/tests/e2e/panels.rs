@@ -268,7 +268,7 @@ fn publish_is_in_view_below_the_text() {
     browser_test(async |page| {
         const IS_IN_VIEW: &str =
             "const box = it => document.querySelector(it)?.getBoundingClientRect();
-            return box('.script .primary')?.bottom <= box('.sheet')?.bottom";
+            return box('.script header button:last-child')?.bottom <= box('.sheet')?.bottom";
         for (width, height) in [(680, 800), (360, 740)] {
             page.set_viewport(width, height).await;
             page.open_front_page().await;

@@ -324,7 +324,11 @@ fn run_too_long_for_a_link_is_offered_as_a_file() {
             return null",
         )
         .await;
-        page.propose("P", &"long ".repeat(2_000)).await;
+        // Compression cannot make these digits fit.
+        let digits =
+            (1..=1_000_u64).map(|it| it.pow(3).wrapping_mul(0x9e37_79b9_7f4a_7c15).to_string());
+        page.propose("P", &format!("long long {}", String::from_iter(digits)))
+            .await;
         page.wait_until("the value is proposed", async |page| {
             page.state().await.playing
         })

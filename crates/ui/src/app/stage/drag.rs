@@ -90,7 +90,7 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
     }
 }
 
-/// Keeps a finger that drags a process from scrolling the page. The style sheet forbids that scrolling too, but
+/// Keeps a finger that drags a process or a message from scrolling the page. The style sheet forbids that too, but
 /// Chromium ignores the rule for SVG elements that have moved. An embed (`.figure`) is exempt, so that a finger on it
 /// scrolls the host page. A swipe that partitions or pans is claimed too, or Chromium drops the next tap.
 #[hook]
@@ -101,7 +101,11 @@ fn use_scroll_lock(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
         let own = stage.filter(|stage| !matches!(stage.closest(".figure"), Ok(Some(_))));
         let listener = own.map(|stage| {
             listen(&stage.clone(), "touchmove", move |event| {
-                if drag.borrow().is_some() || stage.matches(".parts, .close") == Ok(true) {
+                let is_on_message = closest(event, ".by-hand [data-flight]").is_some();
+                if drag.borrow().is_some()
+                    || is_on_message
+                    || stage.matches(".parts, .close") == Ok(true)
+                {
                     event.prevent_default();
                 }
             })
