@@ -54,6 +54,9 @@ const watch = compares => `
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
   (async () => {
     while (!document.querySelector('[data-ready=true]')) await pause(5);
+    // A first visit stores the site for offline use, which competes for the processor.
+    await navigator.serviceWorker.ready;
+    await pause(500);
     const speed = document.querySelector('select[aria-label=Speed]');
     speed.value = '${SPEED}';
     speed.dispatchEvent(new Event('change', { bubbles: true }));
