@@ -42,7 +42,7 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
     let run = run_until("why-promise", 60_000);
     for size in SIZES {
         let scene = scene(&run, size);
-        for (class, label) in [("chosen", "World in 1.Q"), ("rival", "Hello in 1.P")] {
+        for (class, value, ballot) in [("chosen", "World", "1.Q"), ("rival", "Hello", "1.P")] {
             let own = |layer, kind| {
                 let mut all = with_class(&scene, layer, kind);
                 all.retain(|element| has_class(element, class));
@@ -52,11 +52,12 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
             // Each `M` in the path data starts a ring.
             assert_eq!(rings.matches('M').count(), 2, "{size:?}");
             assert_eq!(own(Layer::Tags, "seal").len(), 2, "{size:?}");
-            assert_eq!(
-                content(own(Layer::Tags, "tag")[0]).replace(" chosen", ""),
-                label,
-                "{size:?}"
-            );
+            // A phone has no room for the ballot.
+            let mut label = format!("{value} chosen");
+            if !Frame::new(size.0, size.1).compact() {
+                label += &format!(" in {ballot}");
+            }
+            assert_eq!(content(own(Layer::Tags, "tag")[0]), label, "{size:?}");
         }
         // B is in both quorums, and neither of its signs hides the other.
         let signs = with_class(&scene, Layer::Tags, "seal");
