@@ -138,7 +138,7 @@ fn cell(
                     .map_or(own.text.clone(), |[id, text]| format!("#{id} {text}"))
             }
             _ => match entry.request.as_deref() {
-                Some([id, text]) if cluster.has_workload() => numbered(text, id),
+                Some([id, text]) if cluster.is_workload_command(text) => numbered(text, id),
                 _ => entry.command,
             },
         },

@@ -60,7 +60,12 @@ fn an_impossible_value_changes_nothing() {
 fn the_bands_narrow_before_a_value_is_chosen() {
     let user = with_two_values();
     let forecast = user.page.forecast();
-    let labels = Vec::from_iter(forecast.bands.iter().map(|band| band.label.as_str()));
+    let labels = Vec::from_iter(
+        forecast
+            .bands
+            .iter()
+            .map(|band| band.sentence.as_deref().unwrap()),
+    );
     assert_eq!(
         labels,
         [

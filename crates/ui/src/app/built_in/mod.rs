@@ -106,7 +106,7 @@ impl HasParts for Page {
         sharing: parts::SharingParts {
             share_link: sharing::share_link,
             link_contents: mark!(
-                "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there."
+                "Anyone who opens this link sees this run at this moment, and can continue from there."
             ),
             links_comparisons: true,
             sharing_hint: sharing::sharing_hint,

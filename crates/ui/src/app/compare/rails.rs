@@ -12,8 +12,9 @@ use crate::Active;
 use crate::app::widgets::drawing::markup;
 use crate::base::{ProcessId, t};
 use crate::compare::{Comparison, Side};
+use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{self, Labels, Strip, lane_name, lane_path};
-use crate::diagram::{Diagram, Stroke, lane};
+use crate::diagram::{Diagram, Stroke};
 use crate::simulation::Names;
 use crate::view::element::Element;
 use crate::view::geometry::{Point, Way, px};
@@ -38,6 +39,7 @@ const MAX_MARKS: usize = 150;
 pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
     let diagrams =
         (comparison.sides.each_ref()).map(|side| Diagram::of_events(side.run.recorded()));
+    let orders = (comparison.sides.each_ref()).map(|side| Lanes::of(&side.run.scenario().setup));
     let same = match &comparison.parting {
         Some(parting) => parting.event,
         None => usize::MAX,
@@ -46,6 +48,8 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
         comparison,
         rails,
         diagram: &diagrams[side],
+        order: &orders[side],
+        trunk_order: &orders[0],
         side,
         same,
     };
@@ -55,21 +59,21 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
             if rails.futures.is_some() {
                 { part(0).future() }
                 { part(1).future() }
-                { fork(comparison, rails) }
+                { fork(comparison, rails, &orders[0]) }
             }
         </>
     }
 }
 
 /// Marks the point where the runs diverge.
-fn fork(comparison: &Comparison, rails: &Rails) -> Html {
+fn fork(comparison: &Comparison, rails: &Rails, order: &Lanes) -> Html {
     let Some(parting) = &comparison.parting else {
         return Html::default();
     };
     let trunk = &rails.trunk;
     let at = Point {
         x: trunk.right,
-        y: trunk.y(parting.process.map_or(0.0, lane)),
+        y: trunk.y(parting.process.map_or(0.0, |id| order.y(id))),
     };
     let label = t!("runs diverge");
     // If the trunk is too short for the label to end at the fork, start the label at the trunk's left edge. 13 is its
@@ -93,6 +97,8 @@ struct Part<'a> {
     comparison: &'a Comparison,
     rails: &'a Rails,
     diagram: &'a Diagram,
+    order: &'a Lanes,
+    trunk_order: &'a Lanes,
     side: usize,
     /// The number of events that both runs share.
     same: usize,
@@ -108,7 +114,7 @@ impl Part<'_> {
     fn known(&self, id: ProcessId) -> Option<f64> {
         let name = &self.its().run.scenario().setup.spec(id).name;
         let left = &self.comparison.sides[0].run.scenario().setup;
-        left.id_of(name).map(lane)
+        left.id_of(name).map(|id| self.trunk_order.y(id))
     }
 
     /// Draws the events that both runs share.
@@ -120,10 +126,16 @@ impl Part<'_> {
         let strokes: Vec<&Stroke> = self.diagram.strokes().iter().filter(is_same).collect();
         // If the lanes are too close together, their names alternate between two columns.
         let name = |id: ProcessId| match scale.down >= NAMED {
-            true => lane_name(setup, scale, id, MAX_NAME_CHARS),
+            true => lane_name(setup, self.order, scale, id, MAX_NAME_CHARS),
             false => {
-                let left = scale.left - f64::from(id.0 % 2) * COLUMN;
-                lane_name(setup, &TimeScale { left, ..*scale }, id, MAX_NAME_CHARS / 2)
+                let left = scale.left - f64::from(self.order.row(id).0 % 2) * COLUMN;
+                lane_name(
+                    setup,
+                    self.order,
+                    &TimeScale { left, ..*scale },
+                    id,
+                    MAX_NAME_CHARS / 2,
+                )
             }
         };
         html! {
@@ -142,9 +154,12 @@ impl Part<'_> {
         };
         let scale = &futures[self.side];
         let setup = &self.its().run.scenario().setup;
-        let lane_of = |id: ProcessId| match self.known(id) {
-            Some(known) => self.rails.branching(self.side, known, id) + &lane_path(scale, id),
-            None => lane_path(scale, id),
+        let lane_of = |id: ProcessId| {
+            let row = self.order.row(id);
+            let curve = self
+                .known(id)
+                .map(|known| self.rails.branching(self.side, known, row));
+            curve.unwrap_or_default() + &lane_path(scale, row)
         };
         let strokes = self.diagram.strokes().iter();
         let strokes: Vec<&Stroke> = strokes
@@ -159,7 +174,7 @@ impl Part<'_> {
             <g class={classes!("future", wrong.then_some("wrong"))}>
                 <rect x={px(scale.left)} y={px(scale.top - 22.0)} width={px(scale.right - scale.left + 12.0)} height={px(high + 24.0)} rx="8" />
                 <path class="lanes" d={setup.ids().map(lane_of).collect::<String>()} />
-                { for new.map(|id| markup(&lane_name(setup, scale, id, MAX_NAME_CHARS))) }
+                { for new.map(|id| markup(&lane_name(setup, self.order, scale, id, MAX_NAME_CHARS))) }
                 { markup(&self.draw(&strokes, scale, self.same..usize::MAX)) }
                 <text class="which" x={px(scale.left + 10.0)} y={px(scale.top - 6.0)}>{ &self.its().name }</text>
             </g>
@@ -171,8 +186,12 @@ impl Part<'_> {
         let run = &self.its().run;
         let (setup, recorded) = (&run.scenario().setup, run.recorded());
         let lines = strokes.iter().take(MAX_MESSAGES).map(|&stroke| {
-            let known = self.known(stroke.from).unwrap_or_else(|| lane(stroke.from));
-            let (start, end) = self.rails.ends(self.side, stroke, self.same, known);
+            let known = self
+                .known(stroke.from)
+                .unwrap_or_else(|| self.order.y(stroke.from));
+            let (start, end) =
+                self.rails
+                    .ends(self.side, &self.order.place(stroke), self.same, known);
             (stroke, Way { start, end })
         });
         let marks = self.diagram.all_marks().iter();

@@ -32,6 +32,10 @@ fn table_switch(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Option<H
         return None;
     }
     let is_pressed = page.are_ballots_in_front();
+    // The sandbox has the table in its panel, unless a note turns to it.
+    if page.is_sandbox() && page.embed.is_none() && !page.teaching.presents && !is_pressed {
+        return None;
+    }
     let onclick = press(
         dispatch,
         Action::View(ViewAction::TurnToBallots(!is_pressed)),

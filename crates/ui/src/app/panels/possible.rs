@@ -5,10 +5,10 @@ use std::sync::Arc;
 use paxos_scenario::possible::{CannotTell, Possible};
 use yew::prelude::*;
 
-use crate::app::browser::dom::{ONE_COLUMN, window_size};
+use super::tabs::lower_sheet;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
-use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::IconButton;
 use crate::base::t;
 use crate::simulation::shorten;
@@ -67,11 +67,7 @@ fn offer(dispatch: &Dispatch, value: Arc<str>, label: String) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_| {
         dispatch.dispatch(Action::Cluster(ClusterAction::PlayFuture(value.clone())));
-        // A phone's panel would cover the future.
-        let (width, _) = window_size();
-        if width <= ONE_COLUMN {
-            dispatch.dispatch(Action::View(ViewAction::ClosePanel));
-        }
+        lower_sheet(&dispatch);
     });
     let button = IconButton {
         hint: Some(t!("Play a future in which this value is chosen").into()),

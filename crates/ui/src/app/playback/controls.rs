@@ -88,7 +88,7 @@ pub fn step_buttons(run: &Run, over: Option<&'static str>, dispatch: &Dispatch) 
         .map(|(button, action)| button.sending(dispatch, Action::Time(action)))
 }
 
-/// Draws the speed, manual delivery and Add note. A low phone has them in its menu instead of the transport bar.
+/// Draws the speed, manual delivery and Add note. A phone has them in its menu instead of the transport bar.
 pub fn options(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <div class="run-options">

@@ -98,17 +98,16 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
 /// Draws the bands that have begun by `played`, below a slider that ends at `end`. `x` gives the position of a time, in
 /// percent.
 fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) -> f64) -> Html {
-    // A narrower band, in percent, would show only a letter of its label.
-    const MIN_LABELED: f64 = 25.0;
     let ends = forecast.bands.iter().skip(1).map(|band| band.from);
     let bands = forecast.bands.iter().zip(ends.chain([end]));
     let bands = bands.filter_map(|(band, to)| {
         let (from, to) = (x(band.from), x(to.min(end)));
         let class = classes!("band", band.class);
-        let label = if to - from < MIN_LABELED { "" } else { &band.label };
+        let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
+        let (label, sentence) = (band.label.as_ref()?, band.sentence.as_ref()?);
         let percent = |share| format!("{}%", px(share));
-        (from < to && band.from <= played && !band.label.is_empty()).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ label }</foreignObject> }
+        (from < to && band.from <= played).then(|| {
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("short", label) }{ text("long", sentence) }</foreignObject> }
         })
     });
     bands.collect()

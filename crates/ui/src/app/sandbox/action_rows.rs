@@ -111,24 +111,35 @@ impl Rows<'_> {
                 <span><b>{ t!("manual delivery" @ "Start") }</b></span>
                 { for actions.iter().map(button) }
                 if page.offers_rounds() {
-                    <input type="text" inputmode="numeric" aria-label={t!("Round of the next ballot")} title={t!("Round of the next ballot")}
-                        placeholder={t!("round")} autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
+                    <label title={t!("Round of the next ballot")}>
+                        <small>{ t!("round") }</small>
+                        <input type="text" inputmode="numeric" aria-label={t!("Round of the next ballot")}
+                            placeholder={t!("round" @ "next")} autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
+                    </label>
                 }
             </li>
         }
+    }
+
+    /// Names a broadcast, such as “P’s Prepare”.
+    pub fn title(&self, broadcast: &Broadcast<Message>) -> String {
+        let (names, first) = (&self.look.names, &broadcast.first);
+        let kind = names.kind_title(first.message.kind());
+        if broadcast.is_reply {
+            return t!("{kind} to {name}", name = names.name(first.to));
+        }
+        t!("{name}’s {kind}", name = names.name(first.from))
     }
 
     /// Renders a broadcast. A delivered message keeps its place, so that no button moves under the pointer.
     pub fn broadcast(&self, broadcast: &Broadcast<Message>) -> Html {
         let (names, first) = (&self.look.names, &broadcast.first);
         let kind = names.kind_title(first.message.kind());
-        let messages = match broadcast.is_reply {
-            true => t!("{kind} to {name}", name = names.name(first.to)),
-            false => t!("{name}’s {kind}", name = names.name(first.from)),
-        };
-        let all = match broadcast.is_reply {
-            true => t!("Deliver {messages} from all"),
-            false => t!("Deliver {messages} to all"),
+        let messages = self.title(broadcast);
+        let (all, whom) = if broadcast.is_reply {
+            (t!("Deliver {messages} from all"), t!("from all"))
+        } else {
+            (t!("Deliver {messages} to all"), t!("to all"))
         };
         let deliver = |messages| {
             Gesture::Deliver(Exchange {
@@ -168,7 +179,7 @@ impl Rows<'_> {
                     <b>{ self.look.prose(&messages) }</b>{ " " }
                     <small translate="no">{ content.strip_prefix(&kind).unwrap_or(&content) }</small>
                 </span>
-                { self.button(deliver(broadcast.waiting()), all, t!("all").into()) }
+                { self.button(deliver(broadcast.waiting()), all, html! { <>{ t!("Deliver") }{ " " }<small>{ whom }</small></> }) }
                 { for broadcast.peers.iter().take(MAX_LISTED).map(peer) }
             </li>
         }

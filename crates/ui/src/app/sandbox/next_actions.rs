@@ -47,18 +47,21 @@ pub fn NextActions(props: &PainterProps) -> Html {
         .iter()
         .partition(|broadcast| broadcast.is_left_behind);
     let listed = [&current[..], if *is_unfolded { &folded } else { &[] }].concat();
-    let row = |(slot, broadcast): (usize, Option<_>)| {
-        broadcast.map_or_else(
-            || html! { <li key={format!("free {slot}")} aria-hidden="true" /> },
-            |broadcast| rows.broadcast(broadcast),
-        )
+    let row = |slot: &Slot| {
+        let is_its = |broadcast: &&Broadcast<Message>| broadcast.first.id == slot.first;
+        if let Some(broadcast) = listed.iter().copied().find(is_its) {
+            return rows.broadcast(broadcast);
+        }
+        let is_folded = folded.iter().copied().any(|it| is_its(&it));
+        let state = if is_folded {
+            t!("left behind")
+        } else {
+            t!("nothing left to deliver")
+        };
+        html! { <li key={format!("free {}", slot.first.0)} aria-hidden="true"><span><b>{ &slot.title }</b></span><small>{ state }</small></li> }
     };
-    let listed = Vec::from_iter(
-        arrange(&mut slots.borrow_mut(), &listed)
-            .into_iter()
-            .enumerate()
-            .map(row),
-    );
+    arrange(&mut slots.borrow_mut(), &listed, &rows);
+    let listed = Vec::from_iter(slots.borrow().iter().map(row));
     let left_behind: usize = folded
         .iter()
         .map(|broadcast| broadcast.waiting().len())
@@ -117,30 +120,29 @@ fn use_gestures(
     (onpoint, onpick)
 }
 
+/// A row of the list, and the broadcast that had it last.
+struct Slot {
+    first: MessageId,
+    title: String,
+}
+
 /// Assigns broadcasts to rows. Each keeps its row, and a new one takes the first that is free.
-fn arrange<'a>(
-    slots: &mut Vec<Option<MessageId>>,
-    listed: &[&'a Broadcast<Message>],
-) -> Vec<Option<&'a Broadcast<Message>>> {
+fn arrange(slots: &mut Vec<Slot>, listed: &[&Broadcast<Message>], rows: &Rows) {
     let listed = &listed[..listed.len().min(MAX_LISTED)];
-    let mut new = listed
-        .iter()
-        .filter(|broadcast| !slots.contains(&Some(broadcast.first.id)));
-    let row = |&slot: &Option<MessageId>| {
-        listed
-            .iter()
-            .find(|broadcast| Some(broadcast.first.id) == slot)
-            .or_else(|| new.next())
-            .copied()
-    };
-    let mut rows = Vec::from_iter(slots.iter().map(row));
-    rows.extend(new.copied().map(Some));
-    while rows.pop_if(|row| row.is_none()).is_some() {}
-    *slots = rows
-        .iter()
-        .map(|row| row.map(|broadcast| broadcast.first.id))
-        .collect();
-    rows
+    let is_free = |slot: &Slot| listed.iter().all(|it| it.first.id != slot.first);
+    for broadcast in listed {
+        let first = broadcast.first.id;
+        let slot = Slot {
+            first,
+            title: rows.title(broadcast),
+        };
+        let own = slots.iter().position(|slot| slot.first == first);
+        match own.or_else(|| slots.iter().position(is_free)) {
+            Some(index) => slots[index] = slot,
+            None => slots.push(slot),
+        }
+    }
+    while slots.pop_if(|slot| is_free(slot)).is_some() {}
 }
 
 /// Describes what the gesture under the pointer would do, or else what the last one did.

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
-use crate::app::browser::dom::{ONE_COLUMN, window_size};
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
 use crate::app::dock::{dock, prompt::prompt};
@@ -22,18 +21,17 @@ use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::panels::possible::possible;
 use crate::app::panels::spoken_messages::spoken_messages;
-use crate::app::panels::tabs::panel;
+use crate::app::panels::tabs::{lower_sheet, panel};
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::{Painter, PainterProps};
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::state::{
-    Action, Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, ViewAction, enable_tools,
+    Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, enable_tools,
 };
 use crate::app::timeline::{Timeline, chart};
 use crate::app::use_session;
-use crate::app::widgets::buttons::sender;
 use crate::app::widgets::calm::throttled;
 use crate::base::t;
 use crate::scenario::View;
@@ -139,10 +137,8 @@ fn uncover_stage(page: &Page, dispatch: &Dispatch) -> Option<Callback<PointerEve
     if !matches!(page.tab()?, Tab::Rules | Tab::Check | Tab::Settings) {
         return None;
     }
-    Some(sender(dispatch, |_| {
-        let (width, _) = window_size();
-        (width <= ONE_COLUMN).then_some(Action::View(ViewAction::ClosePanel))
-    }))
+    let dispatch = dispatch.clone();
+    Some(Callback::from(move |_| lower_sheet(&dispatch)))
 }
 
 /// Returns the classes that select a screen's layout.

@@ -65,7 +65,10 @@ impl Flick {
     }
 
     pub(super) fn put_back(&self) {
-        self.follow(self.origin);
+        let _ = self
+            .slide
+            .set_translate(self.home.x as f32, self.home.y as f32);
+        set_attribute(&self.node, "data-fate", None);
     }
 
     /// Returns what a click does: it delivers the message, or with Alt duplicates it.
@@ -82,7 +85,7 @@ impl Flick {
     pub(super) fn command(&self, at: Point) -> Option<Command> {
         let message = Selector::Id(self.id);
         let distance = |to: Point| length(at.x - to.x, at.y - to.y);
-        if at != self.origin && self.receiver.covers(&Area { at, w: 8.0, h: 8.0 }) > 0.0 {
+        if self.receiver.covers(&Area { at, w: 8.0, h: 8.0 }) > 0.0 {
             return Some(Command::Deliver { message });
         }
         let is_away = distance(self.origin) > AWAY && distance(self.link.nearest_to(at)) > AWAY;

@@ -22,6 +22,7 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::base::{ProcessId, t};
+use crate::diagram::lanes::rank;
 use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
@@ -225,13 +226,12 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Orders processes as the layout does: proposers, then acceptors, then the others.
+/// Returns the key that sorts processes into the order in which they stand.
 fn tab_order(item: &Item, setup: &Setup) -> u64 {
-    match setup.processes.get(usize::from(item.index)) {
-        Some(spec) if item.layer == Layer::Processes && spec.roles.acceptor => 1,
-        Some(spec) if item.layer == Layer::Processes && !spec.roles.proposer => 2,
-        _ => 0,
+    if item.layer != Layer::Processes {
+        return 0;
     }
+    rank(setup.spec(ProcessId(item.index)).roles).into()
 }
 
 /// Returns the past message whose cell the user points at in the ballot table.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::Active;
 use crate::app::widgets::drawing::shared;
 use crate::base::ProcessId;
+use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{self, strokes, unscaled};
 use crate::diagram::{Diagram, Filter, Stroke, past, path, tick};
 use crate::history::Run;
@@ -24,15 +25,24 @@ const MAX_UNSETTLED_CHUNKS: usize = 50;
 /// change.
 #[derive(Default)]
 pub struct Chunks {
-    filter: Filter,
+    /// The filter and the lanes for which the chunks were drawn.
+    drawn_for: Option<(Filter, Lanes)>,
     settled: Vec<Option<Rc<Element>>>,
 }
 
 impl Chunks {
     /// Draws the lines of all messages in units of milliseconds and lanes, so that scrolling and zooming change only a
     /// transform.
-    pub fn strokes(&mut self, setup: &Setup, diagram: &Diagram, filter: Filter) -> Html {
-        if std::mem::replace(&mut self.filter, filter) != filter {
+    pub fn strokes(
+        &mut self,
+        setup: &Setup,
+        order: &Lanes,
+        diagram: &Diagram,
+        filter: Filter,
+    ) -> Html {
+        let wanted = Some((filter, order.clone()));
+        if self.drawn_for != wanted {
+            self.drawn_for = wanted;
             self.settled.clear();
         }
         self.settled.resize(diagram.chunks(), None);
@@ -44,7 +54,9 @@ impl Chunks {
             let is_settled = diagram.is_settled(index);
             open += usize::from(!is_settled);
             (open <= MAX_UNSETTLED_CHUNKS).then_some(())?;
-            let mut lines = diagram.chunk(index, filter).map(|it| (it, unscaled(it)));
+            let mut lines = diagram
+                .chunk(index, filter)
+                .map(|it| (it, unscaled(&order.place(it))));
             let drawing = Rc::new(strokes::<Active>(setup, &mut lines));
             *settled = is_settled.then(|| drawing.clone());
             Some(shared(index, &drawing))
@@ -73,17 +85,25 @@ pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
 
 /// Highlights the message under the pointer (`lit`). With `why`, also highlights the messages that led to it or, if no
 /// message is under the pointer, the messages that led to the last event.
-pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool) -> Html {
+pub fn highlighted(
+    run: &Run,
+    diagram: &Diagram,
+    order: &Lanes,
+    lit: Option<&Stroke>,
+    why: bool,
+) -> Html {
     let led = why.then(|| match lit {
         Some(stroke) => past(diagram.strokes(), stroke.from, stroke.sent),
         None => led_to_last(run, diagram),
     });
-    let thread = led.map(|led| path(led.into_iter()));
+    let lines =
+        |strokes: &[&Stroke]| path(Vec::from_iter(strokes.iter().map(|it| order.place(it))).iter());
+    let thread = led.map(|led| lines(&led));
     html! {
         <>
             if let Some(d) = thread { <path class="past" {d} /> }
             if let Some(stroke) = lit {
-                <path class={classes!("lit", strip::classes::<Active>(&run.scenario().setup, stroke)[0])} d={path(std::iter::once(stroke))} />
+                <path class={classes!("lit", strip::classes::<Active>(&run.scenario().setup, stroke)[0])} d={lines(&[stroke])} />
             }
         </>
     }

@@ -13,7 +13,9 @@ use crate::app::browser::wheel::factor;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::on_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, StageItem, TimeAction, ViewAction};
-use crate::diagram::{Fate, Filter, Stroke, lane, nearest};
+use crate::diagram::lanes::Lanes;
+use crate::diagram::strip::is_in;
+use crate::diagram::{Fate, Filter, Stroke, nearest};
 use crate::simulation::{Command, MessageId, Millis, Selector};
 use crate::view::geometry::{Point, length, within};
 use crate::view::time_scale::TimeScale;
@@ -46,6 +48,7 @@ pub(super) struct Gestures {
     pub(super) svg: NodeRef,
     pub(super) scale: TimeScale,
     pub(super) lanes: usize,
+    pub(super) order: Rc<Lanes>,
     pub(super) filter: Filter,
     /// The index of the event after the cursor.
     pub(super) next: usize,
@@ -69,7 +72,8 @@ impl Gestures {
             );
             let (time, reach) = (self.scale.time(at.x), REACH / self.scale.across);
             let diagram = &self.window.borrow().diagram;
-            diagram.near(time, lane as usize, reach, self.filter)
+            let process = self.order.process_in(lane as usize);
+            diagram.near(time, process.unwrap_or(self.lanes), reach, self.filter)
         });
         let found = found.flatten();
         let action = match found {
@@ -159,7 +163,7 @@ impl Gestures {
         let mut open = strokes.filter(|its| its.fate == Fate::Open && self.filter.shows(its));
         let near = |stroke: &&Stroke| {
             let x = self.scale.x(stroke.end as f64);
-            length(x - at.x, self.scale.y(lane(stroke.to)) - at.y) <= REACH
+            length(x - at.x, self.scale.y(self.order.y(stroke.to)) - at.y) <= REACH
         };
         open.find(near).map(|stroke| (stroke.id, stroke.end))
     }
@@ -168,8 +172,10 @@ impl Gestures {
     fn message(&self, at: Point) -> Option<MessageId> {
         let window = self.window.borrow();
         let strokes = window.diagram.strokes().iter();
-        let shown = strokes.filter(|stroke| self.filter.shows(stroke));
-        nearest(shown, &self.scale, at, REACH).map(|stroke| stroke.id)
+        let shown =
+            strokes.filter(|stroke| self.filter.shows(stroke) && is_in(stroke, &self.scale));
+        let lines = Vec::from_iter(shown.map(|stroke| self.order.place(stroke)));
+        nearest(lines.iter(), &self.scale, at, REACH).map(|stroke| stroke.id)
     }
 
     /// Highlights a message, both here and in the picture of the cluster.

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::base::{ProcessId, t};
 use crate::diagram::Filter;
+use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{lane_name, lanes};
 use crate::simulation::{Setup, shorten_name};
 use crate::view::element::Element;
@@ -39,6 +40,7 @@ pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
 
 /// The parts of the diagram that do not change with time.
 pub(super) struct Margin {
+    pub(super) order: Rc<Lanes>,
     pub(super) lanes: Rc<Element>,
     pub(super) names: Rc<Element>,
     pub(super) options: Vec<(AttrValue, AttrValue)>,
@@ -64,11 +66,15 @@ impl Margin {
         let all = std::iter::once((ALL.into(), t!("all messages").into()));
         let slots = (1..=SLOTS).filter(|_| profile(setup.protocol).bounds.contains(&Bound::Slots));
         let slots = slots.map(|slot| (format!("s{slot}").into(), t!("slot {slot}").into()));
-        let names = setup.ids().map(|id| lane_name(setup, scale, id, most));
+        let order = Rc::new(Lanes::of(setup));
+        let names = setup
+            .ids()
+            .map(|id| lane_name(setup, &order, scale, id, most));
         Self {
             lanes: lanes(setup, scale).into(),
             names: Element::default().with_all(names).into(),
             options: all.chain(slots).chain(ballots).chain(messages).collect(),
+            order,
         }
     }
 }

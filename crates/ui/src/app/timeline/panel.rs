@@ -127,7 +127,9 @@ fn Timed(props: &TimelineProps) -> Html {
     window.borrow_mut().keep_in_view(instant);
     let scale = scale(run, size, &window.borrow());
     use_cursor(&props.painter.0, scale, instant);
+    let margin = use_margin(run, size.compact(), scale);
     let gestures = Gestures {
+        order: margin.order.clone(),
         window: window.clone(),
         pressed,
         svg,
@@ -142,7 +144,6 @@ fn Timed(props: &TimelineProps) -> Html {
         dispatch: dispatch.clone(),
     };
     use_zoom(&area, &gestures, &render);
-    let margin = use_margin(run, size.compact(), scale);
     let onchoose = {
         let chosen = chosen.setter();
         // Keep the same callback, or the dropdown would render again with every event.
@@ -293,7 +294,7 @@ fn picture(
     let (next, count) = (gestures.next, gestures.count);
     let mut window = gestures.window.borrow_mut();
     let (setup, events) = (&run.scenario().setup, run.recorded());
-    let strokes = window.strokes(setup, filter);
+    let strokes = window.strokes(setup, &margin.order, filter);
     let diagram = &window.diagram;
     let names = Names::new(setup, run.cluster()).knowing(run.values());
     let marks = diagram.all_marks().iter().copied();
@@ -335,7 +336,7 @@ fn picture(
             <g>{ shared(0, &margin.lanes) }</g>
             <g class="strokes" transform={transform.clone()}>{ strokes }</g>
             { markup(&strip.arrowheads()) }
-            <g class="light" {transform}>{ highlighted(run, diagram, pointed.as_ref(), why) }</g>
+            <g class="light" {transform}>{ highlighted(run, diagram, &margin.order, pointed.as_ref(), why) }</g>
             { for labels.iter().map(markup) }
             { outcomes(false) }
             { for cycle.map(|cycle| cycle_marker(cycle, &scale, lanes)) }

@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::diagram::lanes::Lanes;
 use crate::diagram::{Diagram, Filter};
 use crate::history::{LineId, Run, RunId};
 use crate::simulation::Setup;
@@ -106,8 +107,8 @@ impl TimeWindow {
     }
 
     /// Draws the lines of the messages that pass the filter.
-    pub(super) fn strokes(&mut self, setup: &Setup, filter: Filter) -> Html {
-        self.drawn.strokes(setup, &self.diagram, filter)
+    pub(super) fn strokes(&mut self, setup: &Setup, order: &Lanes, filter: Filter) -> Html {
+        self.drawn.strokes(setup, order, &self.diagram, filter)
     }
 
     /// Multiplies the span by a factor, keeping the time `about` in place.

@@ -374,13 +374,8 @@ impl Page {
         };
         scenario.until = end.after(Millis(lease.duration.into()));
         let why = t!("A stale read is set up.").into();
-        self.begin(
-            scenario,
-            Some(Change::of_rules(
-                why,
-                t!("settings" @ "They are fixed within a run"),
-            )),
-        );
+        let because = t!("settings" @ "They are fixed within a run");
+        self.begin(scenario, Some(Change { why, because }));
         self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);
         let old = name(&self.run(), process);

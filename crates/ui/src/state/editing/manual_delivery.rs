@@ -3,7 +3,7 @@
 //!
 //! The simulator calls this mode `in_hand`. An `Act` is one possible next action.
 
-use crate::base::{mark, t};
+use crate::base::t;
 use crate::history::{Run, RunId};
 use crate::scenario::Scenario;
 use crate::view::acts::{HeldBack, is_at_rest, next_act};
@@ -79,7 +79,6 @@ impl Page {
             let change = Change {
                 why: what.into(),
                 because: "",
-                summary: mark!("You are the network."),
             };
             self.begin(Scenario::clone(manual_run.scenario()), Some(change));
         } else {

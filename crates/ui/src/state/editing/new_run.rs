@@ -28,29 +28,6 @@ pub(in crate::state) struct Change {
     pub(in crate::state) why: String,
     /// Why the change cannot be made within the current run.
     pub(in crate::state) because: &'static str,
-    /// The summary of the new scenario.
-    pub(in crate::state) summary: &'static str,
-}
-
-impl Change {
-    /// Describes a change of the processes or their roles.
-    pub(in crate::state) fn of_processes(why: String, because: &'static str) -> Self {
-        Self {
-            why,
-            because,
-            summary: "",
-        }
-    }
-
-    /// Describes a change of the rules, quorums or settings, after which the same commands run in the same cluster.
-    pub(in crate::state) fn of_rules(why: String, because: &'static str) -> Self {
-        let summary = mark!("With changed rules or settings.");
-        Self {
-            why,
-            because,
-            summary,
-        }
-    }
 }
 
 /// Returns whether a process of built-in single-decree Paxos both proposes and accepts.
@@ -113,10 +90,10 @@ impl Page {
         change: Option<Change>,
         keep: bool,
     ) -> bool {
-        if let Some(change) = &change {
+        if change.is_some() {
             scenario.forget_story();
             Self::mark_changed(&mut scenario);
-            scenario.summary = change.summary.into();
+            scenario.summary = String::new();
             scenario.setup.extensions.starts_above_promise |= has_paxos_servers(&scenario.setup)
                 && scenario
                     .commands()
@@ -262,7 +239,7 @@ impl Page {
         // Removing the late processes that never join may renumber the others, so it comes after every change that
         // names them.
         scenario.settle_unscripted(&|_| false);
-        self.begin(scenario, Some(Change::of_rules(why, because)));
+        self.begin(scenario, Some(Change { why, because }));
     }
 
     /// Repeats the run with a broken rule or a safe variant switched on or off.
@@ -404,7 +381,6 @@ impl Page {
         let change = Change {
             why: t!("Removed from the script.").into(),
             because: t!("Nothing has happened yet"),
-            summary: mark!("With your own changes."),
         };
         self.begin(scenario, Some(change));
         true

@@ -67,8 +67,10 @@ impl Mark {
 pub struct Band {
     /// The time at which it starts.
     pub from: Millis,
-    /// The values, in a few words. It is empty if they are unknown.
-    pub label: String,
+    /// The values in a few words, if they are known.
+    pub label: Option<String>,
+    /// The same with a verb, for a slider that has the room.
+    pub sentence: Option<String>,
     /// The CSS class that says how far they have narrowed.
     pub class: &'static str,
 }
@@ -226,11 +228,11 @@ fn bands(run: &Run) -> Vec<Band> {
             Ok(Possible::Only(_)) => "narrowed",
             _ => "",
         },
-        label: match &band.answer {
-            Ok(chosen @ Possible::Chosen(_)) => chosen.label(&names),
-            Ok(open) => t!("{values} can be chosen", values = open.label(&names)),
-            Err(_) => String::new(),
-        },
+        label: band.answer.as_ref().ok().map(|answer| answer.label(&names)),
+        sentence: band.answer.as_ref().ok().map(|answer| match answer {
+            Possible::Chosen(_) => answer.label(&names),
+            _ => t!("{values} can be chosen", values = answer.label(&names)),
+        }),
     };
     possible::bands(run).into_iter().map(band).collect()
 }

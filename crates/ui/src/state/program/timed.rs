@@ -57,7 +57,6 @@ impl Page {
             }
             .into(),
             because: "A manual run has no real timing",
-            summary: "From the beginning, with the same proposals.",
         };
         self.begin(scenario, Some(change));
     }

@@ -40,7 +40,7 @@ pub const STYLE: &str = concat!(table!(light), "\
 .learned .lone,.learned .outline.ring{fill:#e3f4ea;stroke:#1b6e4b;stroke-width:3}.meter{fill:currentColor}.track{opacity:.22}
 .name-badge rect{fill:currentColor}.name-badge .who{fill:#fff}.down .name-badge rect{opacity:.2}
 .server .disc,.heartbeat .heading,.grant .heading{display:none}.leads .ring,.leads .owner{fill:currentColor}.leads.detailed .ring{stroke:#fff}.leads.detailed .slot{fill:#fff;fill-opacity:.92}.leads .disc~.who,.leads.detailed .who,.leads.detailed .doing{fill:#fff}.fault{fill:#a4262c}.client .outline{stroke-width:1}.crown{fill:#d9a520}.stale .crown{fill:none;stroke:#8d8f95;stroke-width:1.5}
-.process.down .outline,.process.down .ring{fill:#3b4250}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#f0f1f4}.down .slot{opacity:.1}.down .vote{opacity:.4}
+.process.down .outline,.process.down .ring{fill:#dedcd2}.process.down .who,.detailed.down text,.detailed.down tspan{fill:#4a5160}.down .slot{opacity:.1}.down .vote{opacity:.4}
 .timeout,.timer{color:#8d8f95}.countdown{fill:currentColor}.countdown path,.timer{stroke:currentColor;stroke-linecap:round}.timer{stroke-width:4}.lease{color:#1b6e4b;fill:currentColor}
 .links,.wall,.ghost-of,.threads path{fill:none}.whole{stroke:#dedcd2;stroke-width:1.5}.severed{stroke:#a4262c;stroke-width:1.5;stroke-dasharray:.1 6;stroke-linecap:round;opacity:.5}
 .bars,.ghost-of{stroke:#a4262c;stroke-width:3;stroke-linecap:round}.wall{stroke:#a4262c;stroke-width:2;stroke-dasharray:9 6;stroke-linecap:round}

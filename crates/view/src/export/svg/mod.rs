@@ -18,8 +18,9 @@ use crate::history::Run;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Millis, Names, Setup, visible};
 use crate::view::description::{Described, Moment};
+use crate::view::diagram::lanes::Lanes;
 use crate::view::diagram::strip::{self, Labels, Strip, segment, text};
-use crate::view::diagram::{Diagram, Fate, Mark, Stroke, lane};
+use crate::view::diagram::{Diagram, Fate, Mark, Stroke};
 use crate::view::element::{Element, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
@@ -158,9 +159,15 @@ fn draw<P: Described>(
         Strip::new(names, scale, &mut strokes, &mut marks)
     }));
 
+    let order = Lanes::of(setup);
     // The parts are in painting order.
     let mut parts = sheet.cuts();
-    parts.extend(sheet.scales.iter().flat_map(|it| named_lanes(setup, it)));
+    parts.extend(
+        sheet
+            .scales
+            .iter()
+            .flat_map(|it| named_lanes(setup, &order, it)),
+    );
     parts.extend(strips.iter().map(Strip::phases));
     parts.extend(sheet.times(&|at| names.moment(Millis(at))));
     for (stroke, original) in strokes.iter().zip(diagram.strokes()) {
@@ -168,7 +175,7 @@ fn draw<P: Described>(
             true => strip::sentence(&names, original, &events[stroke.event].fact),
             false => untimed_sentence(&names, original),
         };
-        let line = sheet.message::<P>(setup, stroke);
+        let line = sheet.message::<P>(setup, &order, stroke);
         parts.push(with_tooltip("strokes", says, line));
     }
     let mut unlabeled = strokes.iter().filter(|it| it.from != it.to).count();
@@ -210,14 +217,14 @@ fn introduction(count: usize) -> String {
 }
 
 /// Draws the lanes of a strip, and to their left the name of each process, with its role if it has only one.
-fn named_lanes(setup: &Setup, scale: &TimeScale) -> Vec<Element> {
+fn named_lanes(setup: &Setup, order: &Lanes, scale: &TimeScale) -> Vec<Element> {
     let mut parts = vec![strip::lanes(setup, scale)];
     parts.extend(setup.ids().map(|id| {
         let mut roles = setup.spec(id).roles.names();
         let role = roles.next().filter(|_| roles.next().is_none());
-        let y = scale.y(lane(id)) + 19.0;
+        let y = scale.y(order.y(id)) + 19.0;
         Element::default()
-            .with(strip::lane_name(setup, scale, id, MAX_NAME_LENGTH))
+            .with(strip::lane_name(setup, order, scale, id, MAX_NAME_LENGTH))
             .with_all(role.map(|role| text("roles", scale.left - 10.0, y, translate(role).into())))
     }));
     parts
@@ -353,11 +360,16 @@ impl<'a> Sheet<'a> {
     }
 
     /// Draws a message in every strip that shows it.
-    fn message<P: Described>(&self, setup: &Setup, stroke: &Stroke<P::Message>) -> Element {
+    fn message<P: Described>(
+        &self,
+        setup: &Setup,
+        order: &Lanes,
+        stroke: &Stroke<P::Message>,
+    ) -> Element {
         let scales = self.scales.iter().enumerate();
         let scales = scales.filter(|&(index, _)| self.has_message(index, stroke));
         let mut lines = scales
-            .map(|(_, scale)| (stroke, segment(stroke, scale)))
+            .map(|(_, scale)| (stroke, segment(&order.place(stroke), scale)))
             .peekable();
         match lines.peek().filter(|_| stroke.from == stroke.to) {
             // A message from a process to itself has no length, so draw it as a circle.

@@ -1,6 +1,6 @@
 //! Finds the message whose line in the space-time diagram is nearest to the pointer.
 
-use crate::view::geometry::{Point, Way, length, within};
+use crate::view::geometry::{Point, length};
 use crate::view::time_scale::TimeScale;
 
 use super::Stroke;
@@ -14,19 +14,8 @@ pub fn nearest<'a, M>(
     reach: f64,
 ) -> Option<&'a Stroke<M>> {
     let distance = |stroke: &Stroke<M>| {
-        let Way {
-            start: from,
-            end: to,
-        } = segment(stroke, scale);
-        let (dx, dy) = (to.x - from.x, to.y - from.y);
-        // Avoid dividing by 0: a message from a process to itself has no length.
-        let square = (dx * dx + dy * dy).max(1e-9);
-        let share = within(
-            ((at.x - from.x) * dx + (at.y - from.y) * dy) / square,
-            0.0,
-            1.0,
-        );
-        length(from.x + share * dx - at.x, from.y + share * dy - at.y)
+        let on_line = segment(stroke, scale).nearest_to(at);
+        length(on_line.x - at.x, on_line.y - at.y)
     };
     let near = strokes
         .filter(|stroke| is_in(stroke, scale))

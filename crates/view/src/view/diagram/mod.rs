@@ -7,6 +7,7 @@
 //! | file | purpose |
 //! |---|---|
 //! | `strip` | draws the diagram as SVG elements |
+//! | `lanes` | orders the lanes by role |
 //! | `bands` | finds the time span of each ballot's phase 1 and phase 2, which are shaded |
 //! | `space` | places labels so that they do not overlap |
 //! | `boxes` | tests whether the rotated rectangles around labels intersect |
@@ -15,6 +16,8 @@
 
 mod bands;
 mod boxes;
+#[doc(hidden)]
+pub mod lanes;
 mod lines;
 mod past;
 mod space;

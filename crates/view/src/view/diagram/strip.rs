@@ -19,6 +19,7 @@ use crate::view::time_scale::TimeScale;
 
 use super::bands::phases;
 use super::boxes::OrientedBox;
+use super::lanes::Lanes;
 use super::space::Space;
 use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
@@ -58,6 +59,7 @@ pub struct Strip<'a, P: Described> {
     pub strokes: Vec<&'a Stroke<P::Message>>,
     /// The marks in the strip, each with its event.
     pub marks: Vec<(Mark, &'a Fact<P>)>,
+    order: Lanes,
 }
 
 impl<'a, P: Described> Strip<'a, P> {
@@ -69,6 +71,7 @@ impl<'a, P: Described> Strip<'a, P> {
         marks: &mut dyn Iterator<Item = (Mark, &'a Fact<P>)>,
     ) -> Self {
         Self {
+            order: Lanes::of(names.setup()),
             names: names.shortened(MAX_VALUE_LENGTH),
             scale,
             strokes: strokes.filter(|it| is_in(it, &scale)).collect(),
@@ -80,10 +83,17 @@ impl<'a, P: Described> Strip<'a, P> {
         self.names.setup().processes.len() as f64
     }
 
+    /// Returns the part of a message's line that is in the strip, in pixels.
+    fn line(&self, stroke: &Stroke<P::Message>) -> Way {
+        segment(&self.order.place(stroke), &self.scale)
+    }
+
     fn point(&self, mark: &Mark) -> Point {
         Point {
             x: self.scale.x(mark.at as f64),
-            y: self.scale.y(mark.process.map_or(0.0, lane)),
+            y: self
+                .scale
+                .y(mark.process.map_or(0.0, |id| self.order.y(id))),
         }
     }
 
@@ -143,15 +153,14 @@ impl<'a, P: Described> Strip<'a, P> {
         let is_legible = self.strokes.len() <= MAX_ARROWHEADS;
         let ends = |it: &&&Stroke<_>| is_legible && self.scale.shows(it.end as f64);
         let strokes = self.strokes.iter().filter(ends);
-        let mut lines = strokes.map(|&it| (it, segment(it, &self.scale)));
+        let mut lines = strokes.map(|&it| (it, self.line(it)));
         Element::new("g", &["strokes"]).with(arrowheads::<P>(self.names.setup(), &mut lines))
     }
 
     /// Draws a cross at the end of each lost message.
     pub fn crosses(&self) -> Element {
         let is_lost = |it: &&&Stroke<_>| it.fate == Fate::Lost && self.scale.shows(it.end as f64);
-        let cross =
-            |it: &&Stroke<_>| format!("M{}m-3-3l6 6m0-6l-6 6", segment(it, &self.scale).end);
+        let cross = |it: &&Stroke<_>| format!("M{}m-3-3l6 6m0-6l-6 6", self.line(it).end);
         let data: String = self.strokes.iter().filter(is_lost).map(cross).collect();
         Element::path(&["crosses"], &data)
     }
@@ -163,7 +172,7 @@ impl<'a, P: Described> Strip<'a, P> {
             Labels::Distinct if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
             Labels::Distinct | Labels::None => (&[][..], BUDGET),
         };
-        let lines = strokes.iter().map(|it| segment(it, &self.scale)).collect();
+        let lines = strokes.iter().map(|it| self.line(it)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
         // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])
@@ -195,7 +204,7 @@ impl<'a, P: Described> Strip<'a, P> {
             Fact::Chosen { vote, before, .. } => (vote, before),
             Fact::Violated { invariant } => {
                 let invariant = translate(invariant.name());
-                return Some(("wrong", t!("{invariant} is violated")));
+                return Some(("wrong", t!("the invariant {invariant} is violated")));
             }
             Fact::Partitioned { .. } => return Some(("wrong", t!("noun" @ "partition").into())),
             Fact::Cut { .. } => return Some(("wrong", t!("link cut").into())),
@@ -407,9 +416,9 @@ fn paths<P: Described>(
     Element::default().with_all(paths.iter().map(|(look, data)| Element::path(look, data)))
 }
 
-/// Returns the SVG path data of a process's lane.
-pub fn lane_path(scale: &TimeScale, id: ProcessId) -> String {
-    let [left, y, right] = [scale.left, scale.y(lane(id)), scale.right].map(px);
+/// Returns the SVG path data of the lane with this index.
+pub fn lane_path(scale: &TimeScale, row: ProcessId) -> String {
+    let [left, y, right] = [scale.left, scale.y(lane(row)), scale.right].map(px);
     format!("M{left} {y}H{right}")
 }
 
@@ -420,9 +429,15 @@ pub fn lanes(setup: &Setup, scale: &TimeScale) -> Element {
 }
 
 /// Draws the name of a process to the left of its lane, shortened to `most` characters.
-pub fn lane_name(setup: &Setup, scale: &TimeScale, id: ProcessId, most: usize) -> Element {
+pub fn lane_name(
+    setup: &Setup,
+    order: &Lanes,
+    scale: &TimeScale,
+    id: ProcessId,
+    most: usize,
+) -> Element {
     let name = shorten_name(&setup.spec(id).name, most);
-    text("lane", scale.left - 10.0, scale.y(lane(id)) + 4.0, name)
+    text("lane", scale.left - 10.0, scale.y(order.y(id)) + 4.0, name)
 }
 
 /// Describes a message and its state in a sentence. `last` is its latest event.

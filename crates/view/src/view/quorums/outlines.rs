@@ -15,7 +15,7 @@ use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 #[allow(deprecated)]
 pub use crate::compat::islands;
 
-/// The thickness of a ring. A member of several quorums has one ring outside the other.
+/// The thickness of a ring.
 const RING: f64 = 2.5;
 /// The radius of a card's corners.
 const CORNER: f64 = 12.0;
@@ -94,7 +94,7 @@ pub fn outlines(
     (drawn, tags)
 }
 
-/// Returns the rings of a quorum, which lie outside those of the `earlier` quorums.
+/// Returns the rings of a quorum. A member of one of the `earlier` quorums shares its ring: this one has the right half.
 pub(crate) fn outline(
     earlier: &[PartialQuorum],
     quorum: &PartialQuorum,
@@ -102,8 +102,11 @@ pub(crate) fn outline(
     figures: &[(Point, Shape)],
 ) -> Outline {
     let around = |&id: &ProcessId| {
-        let gap = RING * (memberships(earlier, id) + 0.5);
-        ring(figures[usize::from(id.0)], gap)
+        let figure = figures[usize::from(id.0)];
+        if memberships(earlier, id) == 0.0 {
+            return ring(figure, RING / 2.0);
+        }
+        half_ring(figure, RING / 2.0, 1.0)
     };
     Outline {
         path: quorum.members.iter().map(around).collect(),
@@ -119,7 +122,7 @@ pub(crate) fn memberships(quorums: &[PartialQuorum], id: ProcessId) -> f64 {
 }
 
 /// Returns the area of a quorum's sign at the top left corner of a member, beside the signs of the `earlier` quorums.
-/// A narrow card has its name there, so its signs run down its edge.
+/// A narrow card has its name there, so the signs of later quorums are at its other corner.
 pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point, Shape)) -> Area {
     let Area { at, w, h } = Area::around(figure);
     let (left, up) = match figure.1 {
@@ -127,11 +130,15 @@ pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point
         _ => (0.75 * w, 0.75 * h + 4.0),
     };
     let offset = (2.0 * SIGN_RADIUS + 1.0) * memberships(earlier, id);
-    let (dx, dy) = if h > w { (0.0, offset) } else { (offset, 0.0) };
+    let dx = if h > w && offset > 0.0 {
+        2.0 * left
+    } else {
+        offset
+    };
     Area {
         at: Point {
             x: at.x - left + dx,
-            y: at.y - up + dy,
+            y: at.y - up,
         },
         w: SIGN_RADIUS,
         h: SIGN_RADIUS,
@@ -140,20 +147,24 @@ pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point
 
 /// Returns the path data of a line that runs around a process, `gap` pixels from its outline.
 pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
+    half_ring(figure, gap, 1.0) + &half_ring(figure, gap, -1.0)
+}
+
+/// Returns the right half of a [`ring`] if `side` is 1, and its left half if `side` is -1.
+fn half_ring(figure: (Point, Shape), gap: f64, side: f64) -> String {
     let Area { at, w, h } = Area::around(figure).grown(gap);
     let radius = match figure.1 {
         Shape::Box(..) => (CORNER + gap).min(h),
         _ => h,
     };
     let start = Point {
-        x: at.x - w,
-        y: at.y - h + radius,
+        y: at.y - side * h,
+        ..at
     };
-    let [across, down, r] = [2.0 * (w - radius), 2.0 * (h - radius), radius].map(px);
-    let arc = format!("a{r} {r} 0 0 1");
-    format!(
-        "M{start}{arc} {r}-{r}h{across}{arc} {r} {r}v{down}{arc}-{r} {r}h-{across}{arc}-{r}-{r}Z"
-    )
+    let [out, back, down, plus, minus] =
+        [w - radius, radius - w, 2.0 * (h - radius), radius, -radius].map(|it| px(side * it));
+    let arc = format!("a{0} {0} 0 0 1", px(radius));
+    format!("M{start}h{out}{arc} {plus} {plus}v{down}{arc} {minus} {plus}h{back}")
 }
 
 /// Returns the text of a quorum's label.

@@ -8,10 +8,11 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
+use crate::app::panels::tabs::lower_sheet;
 use crate::app::rich_text::with_space;
 use crate::app::state::Suggestion;
 use crate::app::state::{Action, ClusterAction, CompareAction, Dispatch, Page, TimeAction};
-use crate::app::widgets::buttons::{button, press, sender};
+use crate::app::widgets::buttons::{button, press};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::history::Run;
@@ -161,12 +162,14 @@ fn Fold(props: &FoldProps) -> Html {
 /// Draws the switch that breaks a rule, or replaces it with a safe variant.
 fn switch(setup: &Setup, dispatch: &Dispatch, rule: AnyMutation, label: &'static str) -> Html {
     let is_on = setup.has_rule(rule);
-    let onchange = sender(dispatch, move |event: Event| {
-        // After a click, Space should play the run, and not switch the rule back.
+    let dispatch = dispatch.clone();
+    let onchange = Callback::from(move |event: Event| {
+        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)));
+        // After a click, the new run comes next: Space should play it, and not switch the rule back.
         if closest(&event, "input:focus-visible").is_none() {
             focus_stage();
+            lower_sheet(&dispatch);
         }
-        Some(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)))
     });
     html! {
         <label class={classes!(rule.is_variant().then_some("variant"))}>

@@ -151,7 +151,7 @@ fn what_can_be(page: &Page, run: &Run, dispatch: &Dispatch) -> Option<Html> {
         page.forecast()
             .bands
             .iter()
-            .any(|band| !band.label.is_empty())
+            .any(|band| band.label.is_some())
     };
     (is_open && page.is_sandbox() && page.tells_possible() && has_answer()).then(|| {
         let onclick = press(dispatch, Action::View(ViewAction::ShowTab(Tab::Events)));
