@@ -70,8 +70,8 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
 }
 
 #[test]
-fn every_partition_has_a_divider_or_a_side_on_each_process() {
-    let (mut dividers, mut numbered) = (0, 0);
+fn every_partition_has_a_divider_or_signs_that_tell_its_sides_apart() {
+    let (mut dividers, mut cut_off, mut numbered) = (0, 0, 0);
     for id in ["live-cluster", "minority-partition"] {
         let sides_of: [fn(u16) -> u16; 4] = [|id| id.min(1), |id| id % 2, |id| id % 3, |id| id / 4];
         for side_of in sides_of {
@@ -80,6 +80,10 @@ fn every_partition_has_a_divider_or_a_side_on_each_process() {
             let side =
                 |side| Vec::from_iter(ids.iter().copied().filter(|id| side_of(id.0) == side));
             let groups = Vec::from_iter((0..3).map(side).filter(|side| !side.is_empty()));
+            let minority = match &groups[..] {
+                [one, other] if one.len() != other.len() => Some(one.len().min(other.len())),
+                _ => None,
+            };
             run.apply(Command::Partition { groups });
             for size in SIZES {
                 let scene = scene(&run, size);
@@ -88,6 +92,11 @@ fn every_partition_has_a_divider_or_a_side_on_each_process() {
                 if !with_class(&scene, Layer::Boundary, "wall").is_empty() {
                     assert_eq!(numbers, [""], "{id} on {size:?}");
                     dividers += 1;
+                    continue;
+                }
+                if let Some(count) = minority {
+                    assert_eq!(numbers, vec!["cut off"; count], "{id} on {size:?}");
+                    cut_off += 1;
                     continue;
                 }
                 let mut expected =
@@ -103,7 +112,10 @@ fn every_partition_has_a_divider_or_a_side_on_each_process() {
             }
         }
     }
-    assert!(dividers > 0 && numbered > 0, "{dividers} and {numbered}");
+    assert!(
+        dividers > 0 && cut_off > 0 && numbered > 0,
+        "{dividers}, {cut_off} and {numbered}"
+    );
 }
 
 #[test]

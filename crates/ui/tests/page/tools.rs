@@ -233,5 +233,9 @@ fn faults_move_no_resting_message() {
     user.crash("E");
     assert!(before.len() > 5, "{before:?}");
     assert_eq!(resting(&user), before[1..]);
-    assert_eq!(rests.position(Millis(user.time()), dropped), Some(at));
+    // The cross of the dropped message stays in its place at the next pause.
+    let dropped_at = Millis(user.time());
+    user.act(Action::Time(TimeAction::RunTo(Millis(70))));
+    resting(&user);
+    assert_eq!(rests.position(dropped_at, dropped), Some(at));
 }

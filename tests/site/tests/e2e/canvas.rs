@@ -474,3 +474,44 @@ fn a_typed_value_survives_a_reload_and_is_in_the_link() {
         wait_for_js(&page, "Q proposes the value", proposed).await;
     });
 }
+
+#[test]
+fn tab_visits_added_processes_with_those_of_their_role() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.click_button("Add acceptor").await;
+        page.click_button("Add proposer").await;
+        let order = "[...document.querySelectorAll('[data-process]')].map(it => it.dataset.process).join('') === 'PQABCDL'";
+        wait_for_js(
+            &page,
+            "the processes are in the order of their roles",
+            order,
+        )
+        .await;
+    });
+}
+
+#[test]
+fn on_a_phone_a_bug_lowers_the_sheet_and_says_where_the_old_run_is() {
+    browser_test(async |page| {
+        open_sandbox(&page, (360, 680), "Let me build").await;
+        page.step().await;
+        page.show_tab("Rules").await;
+        page.wait_for_animations().await;
+        let switch = page.center_of(".featured input").await;
+        page.tap(Pointer::Mouse, switch).await;
+        let is_lowered = "document.querySelector('.sheet').hidden && document.querySelector('.notice')?.textContent.includes('Run 1 is saved')";
+        wait_for_js(&page, "the stage shows the notice", is_lowered).await;
+    });
+}
+
+#[test]
+fn a_phones_menu_has_at_most_ten_items() {
+    browser_test(async |page| {
+        open_sandbox(&page, (360, 680), "Let me build").await;
+        page.click_button("More").await;
+        page.button("Manual delivery").await;
+        let script = "return [...document.querySelectorAll('.popup .items :is(button, a, select)')].filter(it => it.checkVisibility()).length";
+        assert_eq!(page.eval::<usize>(script).await, 10);
+    });
+}

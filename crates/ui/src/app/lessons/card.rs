@@ -152,6 +152,13 @@ fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Opti
     Some(html! { <button type="button" {class} {onclick}>{ t!("Back to your cluster") }</button> })
 }
 
+/// Draws the button that goes to the last step of a counterexample.
+fn skip_to_end(run: &Run, dispatch: &Dispatch) -> Html {
+    let last = LessonAction::GoTo(run.beats().len().saturating_sub(1));
+    let onclick = press(dispatch, Action::Lesson(last)).reform(focusing(".walk .next"));
+    plain_button(t!("Skip to the end").into(), onclick)
+}
+
 /// Draws the button that opens the next lesson, or the library after the last one.
 pub fn next_lesson(
     position: CoursePosition,
@@ -240,7 +247,10 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             }
             { follow.flatten() }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
-            if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
+            if !page.is_sandbox() && !ends(page, run) && page.checked_run().is_some() {
+                { to_checked_run(page, dispatch, "") }
+                if !is_diverted { { skip_to_end(run, dispatch) } }
+            }
             { challenge }
             if (end.is_some() || is_done && lesson.is_some()) && page.embed.is_none() { { quiz::test_me(dispatch) } }
             if is_diverted && !is_done {

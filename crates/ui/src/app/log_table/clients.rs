@@ -87,7 +87,7 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     html! {
         if !clients.is_empty() {
             <div class={classes!("clients", (clients.len() > 4).then_some("many"))}>
-                <p aria-hidden="true"><b>{ t!("Clients’ requests and replies") }</b>{ t!("time →") }</p>
+                <p aria-hidden="true"><b>{ t!("Clients’ requests, with the result of each") }</b>{ t!("time →") }</p>
                 <ul aria-label={t!("Clients")}>{ for clients.iter().map(lane) }</ul>
             </div>
         }

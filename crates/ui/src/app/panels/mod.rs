@@ -7,5 +7,6 @@ pub mod network;
 pub mod possible;
 pub mod process_states;
 pub mod settings;
+pub mod sheet;
 pub mod spoken_messages;
 pub mod tabs;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use paxos_scenario::possible::{CannotTell, Possible};
 use yew::prelude::*;
 
-use super::tabs::lower_sheet;
+use super::sheet::lower_sheet;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};

@@ -7,7 +7,6 @@ use super::message_list::in_flight;
 use super::possible::possible;
 use super::process_states::process_states;
 use super::settings::settings;
-use crate::app::browser::dom::{ONE_COLUMN, window_size};
 use crate::app::browser::focus::{focus, focus_stage};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::storage::write;
@@ -27,6 +26,8 @@ const SAVED: &str = "paxos-panels";
 /// Returns the tab that the user left open, unless its sheet would cover the stage.
 #[cfg(not(feature = "programs"))]
 pub fn saved_tab() -> Option<Tab> {
+    use crate::app::browser::dom::{ONE_COLUMN, window_size};
+
     let (width, _) = window_size();
     if width <= ONE_COLUMN {
         return None;
@@ -93,14 +94,6 @@ fn Panel(props: &PainterProps) -> Html {
                 </div>
             </div>
         </section>
-    }
-}
-
-/// Closes the panel if it is a sheet over the stage.
-pub fn lower_sheet(dispatch: &Dispatch) {
-    let (width, _) = window_size();
-    if width <= ONE_COLUMN {
-        dispatch.dispatch(Action::View(ViewAction::ClosePanel));
     }
 }
 

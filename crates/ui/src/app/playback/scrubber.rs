@@ -107,7 +107,7 @@ fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) ->
         let (label, sentence) = (band.label.as_ref()?, band.sentence.as_ref()?);
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("short", label) }{ text("long", sentence) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("long", sentence) }{ text("short", label) }</foreignObject> }
         })
     });
     bands.collect()

@@ -83,6 +83,11 @@ impl Rows<'_> {
                     rest.0.retain(|token| !matches!(token, Token::Process(_)));
                     (*process, self.look.prose(rest.to_string().trim()))
                 }
+                command if command.process().is_none() => {
+                    let does = self.look.prose(&self.look.names.doing(command).to_string());
+                    let label = html! { <><span>{ does }</span>{ " " }<small>{ t!("as planned") }</small></> };
+                    return self.button(Gesture::Command(command.clone()), None, label);
+                }
                 _ => {
                     return self.button(
                         Gesture::Command(action.command.clone()),
@@ -114,7 +119,7 @@ impl Rows<'_> {
                     <label title={t!("Round of the next ballot")}>
                         <small>{ t!("round") }</small>
                         <input type="text" inputmode="numeric" aria-label={t!("Round of the next ballot")}
-                            placeholder={t!("round" @ "next")} autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
+                            placeholder={t!("round" @ "auto")} autocomplete="off" value={page.next_round()} {oninput} {onfocus} />
                     </label>
                 }
             </li>

@@ -13,6 +13,8 @@ use super::drawing::Chunks;
 
 /// The initial span of a run without notes, in milliseconds.
 const SPAN: f64 = 600.0;
+/// The most milliseconds per pixel of that span, which keep the lines of a broadcast apart on a phone.
+const MAX_DENSITY: f64 = 1.2;
 /// The shortest initial span of a run with notes.
 const MIN_NOTES_SPAN: f64 = 240.0;
 /// The longest initial span of a run with notes.
@@ -65,8 +67,8 @@ impl Default for TimeWindow {
 
 impl TimeWindow {
     /// Adds the new events to the diagram, or rebuilds it for another branch. With `hides_future`, leaves out the
-    /// events after the cursor.
-    pub(super) fn update(&mut self, run: &Run, hides_future: bool) {
+    /// events after the cursor. `width` is the diagram's, in pixels.
+    pub(super) fn update(&mut self, run: &Run, hides_future: bool, width: f64) {
         let branch = Some(run.line_id());
         let recorded = match hides_future {
             true => run.events(),
@@ -86,7 +88,7 @@ impl TimeWindow {
         }
         let end = run.end().time.0 as f64;
         match self.zoom {
-            Zoom::Automatic => self.span = span(run),
+            Zoom::Automatic => self.span = span(run, width),
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
@@ -132,7 +134,7 @@ impl TimeWindow {
 const MIN_VISIBLE_ACTIONS: f64 = 12.0;
 
 /// Returns the default span of a run: up to its last note, as far as that stays readable.
-fn span(run: &Run) -> f64 {
+fn span(run: &Run, width: f64) -> f64 {
     if run.cluster().is_in_hand() {
         // In manual delivery, time counts the actions. Leave room for the next one.
         return within(
@@ -142,11 +144,14 @@ fn span(run: &Run) -> f64 {
         );
     }
     let last = run.beats().last();
-    last.map_or(SPAN, |timed_note| {
-        within(
-            timed_note.time.0 as f64 * 1.1,
-            MIN_NOTES_SPAN,
-            MAX_NOTES_SPAN,
-        )
-    })
+    last.map_or(
+        within(width * MAX_DENSITY, MIN_NOTES_SPAN, SPAN),
+        |timed_note| {
+            within(
+                timed_note.time.0 as f64 * 1.1,
+                MIN_NOTES_SPAN,
+                MAX_NOTES_SPAN,
+            )
+        },
+    )
 }

@@ -5,11 +5,22 @@ use crate::view::flights::Flight;
 use crate::view::geometry::Point;
 use crate::view::style::Style;
 
+/// The most positions that are kept from earlier pauses.
+const MAX_EARLIER: usize = 200;
+
 /// The messages as they were first laid out at the latest pause, sorted by id.
 #[derive(Default)]
 pub struct Rests {
     time: Millis,
     flights: Vec<Flight<Style>>,
+    /// Where messages rested before, latest last, so that the cross of a dropped one outlasts the next pause.
+    earlier: Vec<Rest>,
+}
+
+struct Rest {
+    time: Millis,
+    id: MessageId,
+    at: Point,
 }
 
 impl Rests {
@@ -22,6 +33,13 @@ impl Rests {
             is_same.then_some((known.pose, known.labelled))
         };
         let Some(rests) = flights.iter().map(known).collect::<Option<Vec<_>>>() else {
+            self.earlier.extend(self.flights.iter().map(|flight| Rest {
+                time: self.time,
+                id: flight.envelope.id,
+                at: flight.pose.at,
+            }));
+            self.earlier
+                .drain(..self.earlier.len().saturating_sub(MAX_EARLIER));
             (self.time, self.flights) = (time, flights.to_vec());
             return;
         };
@@ -32,7 +50,11 @@ impl Rests {
 
     /// Returns where a message was shown at this time, if the run was paused then.
     pub fn position(&self, time: Millis, id: MessageId) -> Option<Point> {
-        Some(self.find(time, id)?.pose.at)
+        if let Some(flight) = self.find(time, id) {
+            return Some(flight.pose.at);
+        }
+        let mut earlier = self.earlier.iter();
+        Some(earlier.rfind(|rest| rest.time == time && rest.id == id)?.at)
     }
 
     fn find(&self, time: Millis, id: MessageId) -> Option<&Flight<Style>> {

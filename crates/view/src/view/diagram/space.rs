@@ -100,24 +100,18 @@ impl Space {
     }
 
     /// Reserves the best position for a label of this width beside a mark. Any number of lines may pass behind the
-    /// label.
+    /// label. It follows the mark if it can, because before it, it would tell of an event that has not happened yet.
     pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
-        let sides = [
-            (1.0, -1.0),
-            (-1.0, -1.0),
-            (1.0, 1.0),
-            (-1.0, 1.0),
-            (1.0, 0.0),
-            (-1.0, 0.0),
-        ];
-        let places = sides.map(|(right, down)| {
-            let (x, y) = (
-                at.x + right * (width / 2.0 + 11.0),
-                at.y + down * LINE_OFFSET,
-            );
-            OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
-        });
-        self.best(&places, None)
+        [1.0, -1.0].into_iter().find_map(|right| {
+            let places = [-1.0, 1.0, 0.0].map(|down| {
+                let (x, y) = (
+                    at.x + right * (width / 2.0 + 11.0),
+                    at.y + down * LINE_OFFSET,
+                );
+                OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
+            });
+            self.best(&places, None)
+        })
     }
 
     /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own

@@ -399,7 +399,7 @@ fn paths<P: Described>(
     class: &str,
     shape: fn(&Stroke<P::Message>, Way) -> Option<String>,
 ) -> Element {
-    let mut paths: Vec<([&str; 5], String)> = Vec::new();
+    let mut paths: Vec<([&str; 6], String)> = Vec::new();
     for (stroke, line) in lines {
         let Some(data) = shape(stroke, line) else {
             continue;
@@ -407,7 +407,15 @@ fn paths<P: Described>(
         let [hue, kind] = classes::<P>(setup, stroke);
         let [open, held] = [(Fate::Open, "open"), (Fate::Held, "held")]
             .map(|(fate, class)| class_if(stroke.fate == fate, class));
-        let look = [hue, kind, open, held, class];
+        let style = P::style(setup, &stroke.message, stroke.from, stroke.to);
+        let look = [
+            hue,
+            kind,
+            open,
+            held,
+            class_if(style.is_quiet, "quiet"),
+            class,
+        ];
         match paths.iter_mut().find(|(known, _)| *known == look) {
             Some((_, path)) => *path += &data,
             None => paths.push((look, data)),

@@ -106,7 +106,7 @@ pub(crate) fn outline(
         if memberships(earlier, id) == 0.0 {
             return ring(figure, RING / 2.0);
         }
-        half_ring(figure, RING / 2.0, 1.0)
+        right_half(figure, RING / 2.0)
     };
     Outline {
         path: quorum.members.iter().map(around).collect(),
@@ -147,24 +147,26 @@ pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point
 
 /// Returns the path data of a line that runs around a process, `gap` pixels from its outline.
 pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
-    half_ring(figure, gap, 1.0) + &half_ring(figure, gap, -1.0)
+    right_half(figure, gap) + &half_ring(figure, gap, -1.0) + "Z"
 }
 
-/// Returns the right half of a [`ring`] if `side` is 1, and its left half if `side` is -1.
+fn right_half(figure: (Point, Shape), gap: f64) -> String {
+    let Area { at, h, .. } = Area::around(figure).grown(gap);
+    let top = Point { y: at.y - h, ..at };
+    format!("M{top}{}", half_ring(figure, gap, 1.0))
+}
+
+/// Continues a path clockwise along half of a [`ring`]: from its top if `side` is 1, and from its bottom if it is -1.
 fn half_ring(figure: (Point, Shape), gap: f64, side: f64) -> String {
-    let Area { at, w, h } = Area::around(figure).grown(gap);
+    let Area { w, h, .. } = Area::around(figure).grown(gap);
     let radius = match figure.1 {
         Shape::Box(..) => (CORNER + gap).min(h),
         _ => h,
     };
-    let start = Point {
-        y: at.y - side * h,
-        ..at
-    };
     let [out, back, down, plus, minus] =
         [w - radius, radius - w, 2.0 * (h - radius), radius, -radius].map(|it| px(side * it));
     let arc = format!("a{0} {0} 0 0 1", px(radius));
-    format!("M{start}h{out}{arc} {plus} {plus}v{down}{arc} {minus} {plus}h{back}")
+    format!("h{out}{arc} {plus} {plus}v{down}{arc} {minus} {plus}h{back}")
 }
 
 /// Returns the text of a quorum's label.

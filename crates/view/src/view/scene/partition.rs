@@ -1,5 +1,5 @@
-//! Draws a partition. Its sign is a pair of scissors on a divider, if one separates the sides. Otherwise each process
-//! has a sign that names its side.
+//! Draws a partition. Its sign is a pair of scissors on a divider, if one separates the sides. Otherwise a minority
+//! is marked as cut off, or else each process has a sign that names its side.
 //!
 //! The `w` and `h` of an [`Area`] are half sizes.
 
@@ -18,8 +18,8 @@ const SCISSORS: &str =
     "M-2-1.7L4.5 4M-2 1.7L4.5-4M-2-1.7a1.8 1.8 0 1 1 .1-.1M-2 1.7a1.8 1.8 0 1 0 .1.1";
 /// Half the height of a sign, before magnification.
 const HALF_HEIGHT: f64 = 8.0;
-/// Half the width of a sign with a number.
-const HALF_WIDTH: f64 = 21.0;
+/// Half the width of a sign with a text.
+const HALF_WIDTH: f64 = 23.0;
 /// The magnification of the sign on the divider.
 const DIVIDER_SCALE: f64 = 1.5;
 /// The distance between the positions that are tried for it.
@@ -28,8 +28,17 @@ const STEP: f64 = 4.0;
 /// The sign of a partition.
 pub struct Sign {
     pub area: Area,
-    /// The number of its side, from 1. The sign on the divider has none.
-    side: Option<usize>,
+    kind: SignKind,
+}
+
+#[derive(Clone, Copy)]
+enum SignKind {
+    /// It stands on the divider.
+    Scissors,
+    /// Its process is on the smaller of two sides.
+    CutOff,
+    /// Its process is on the side with this number, from 1.
+    Side(usize),
 }
 
 /// The drawing of a partition.
@@ -70,7 +79,7 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Partitio
     };
     let Some((path, walls, places)) = divider else {
         return Partition {
-            signs: numbered(split, figures, frame),
+            signs: on_processes(split, figures, frame),
             ..Partition::default()
         };
     };
@@ -84,7 +93,10 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Partitio
         w: half,
         h: half,
     });
-    let sign = areas.find(is_free).map(|area| Sign { area, side: None });
+    let sign = areas.find(is_free).map(|area| Sign {
+        area,
+        kind: SignKind::Scissors,
+    });
     Partition {
         line: Element::default().with(Element::path(&["wall"], &path)),
         walls,
@@ -92,13 +104,18 @@ pub fn draw(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Partitio
     }
 }
 
-/// Returns a sign for each process, with the number of its side.
-fn numbered(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sign> {
+/// Returns a sign for each process on the smaller of two sides, or else for every process.
+fn on_processes(split: &Split, figures: &[(Point, Shape)], frame: Frame) -> Vec<Sign> {
     let mut signs = Vec::new();
     for (side, members) in (1..).zip(&split.sides) {
+        let kind = match &split.sides[..] {
+            [one, other] if members.len() > one.len().min(other.len()) => continue,
+            [one, other] if one.len() != other.len() => SignKind::CutOff,
+            _ => SignKind::Side(side),
+        };
         signs.extend(members.iter().map(|id| Sign {
             area: on_process(figures[usize::from(id.0)], frame),
-            side: Some(side),
+            kind,
         }));
     }
     signs
@@ -155,14 +172,14 @@ impl Sign {
             w: self.area.w / scale,
             h: HALF_HEIGHT,
         };
-        let is_filled = self.side.is_some_and(|side| side.is_multiple_of(2));
-        let content = match self.side {
-            Some(side) => line(
-                "",
-                Point { x: 0.0, y: 4.2 },
-                Element::text(t!("side {side}")),
+        let text = |text: String| line("", Point { x: 0.0, y: 4.2 }, Element::text(text));
+        let (content, is_filled) = match self.kind {
+            SignKind::Scissors => (
+                Element::path(&[], SCISSORS).placed(Point { x: 0.3, y: 0.0 }, 1.0),
+                false,
             ),
-            None => Element::path(&[], SCISSORS).placed(Point { x: 0.3, y: 0.0 }, 1.0),
+            SignKind::CutOff => (text(t!("a process" @ "cut off").into()), true),
+            SignKind::Side(side) => (text(t!("side {side}")), side.is_multiple_of(2)),
         };
         Element::new("g", &["parted", class_if(is_filled, "even")])
             .placed(self.area.at, scale)

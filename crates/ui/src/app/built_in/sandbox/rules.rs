@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
-use crate::app::panels::tabs::lower_sheet;
+use crate::app::panels::sheet::lower_sheet;
 use crate::app::rich_text::with_space;
 use crate::app::state::Suggestion;
 use crate::app::state::{Action, ClusterAction, CompareAction, Dispatch, Page, TimeAction};
@@ -164,12 +164,12 @@ fn switch(setup: &Setup, dispatch: &Dispatch, rule: AnyMutation, label: &'static
     let is_on = setup.has_rule(rule);
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
-        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)));
         // After a click, the new run comes next: Space should play it, and not switch the rule back.
         if closest(&event, "input:focus-visible").is_none() {
             focus_stage();
             lower_sheet(&dispatch);
         }
+        dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)));
     });
     html! {
         <label class={classes!(rule.is_variant().then_some("variant"))}>
