@@ -119,7 +119,7 @@ async function chartInPage(/** @type {Visit} */ visit) {
 async function byBroadcast(/** @type {Visit} */ visit) {
   await visit.enter('five servers');
   if ((await visit.page.locator('.acts').count()) === 0) await visit.panel('Manual delivery');
-  for (const name of [/^S1 proposes/, /Prepare to all/, /Accept to S3/, /^S5 proposes/, /Prepare to S3/])
+  for (const name of [/^S1 proposes/, /^Deliver.* to all/, /Accept to S3/, /^S5 proposes/, /Prepare to S3/])
     await visit.click(name);
   await visit.wait(1_000);
 }

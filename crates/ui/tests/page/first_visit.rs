@@ -110,7 +110,7 @@ fn the_live_clusters_commands_look_different() {
     assert!(
         cells
             .iter()
-            .all(|cell| cell.starts_with('#') || cell == "no-op"),
+            .all(|cell| cell.starts_with('#') || cell.starts_with("get x") || cell == "no-op"),
         "{cells:?}"
     );
 }

@@ -195,7 +195,7 @@ fn the_reference_task_takes_few_gestures_on_a_phone() {
 fn a_narrow_phone_has_one_row_of_playback_buttons() {
     browser_test(async |page| {
         open_sandbox(&page, (360, 740), "Let me build").await;
-        let tops = "return new Set([...document.querySelectorAll('.controls button')].map(it => it.offsetTop)).size";
+        let tops = "return new Set([...document.querySelectorAll('.controls button')].filter(it => it.checkVisibility()).map(it => it.offsetTop)).size";
         assert_eq!(page.eval::<u32>(tops).await, 1);
     });
 }

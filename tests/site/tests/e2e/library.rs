@@ -64,11 +64,12 @@ fn a_scenario_is_found_by_a_word_and_opened() {
         )
         .await;
         page.wait_until("the duel is open", async |page| {
-            page.has_button("Scenarios: Random backoff ends the duel")
+            page.title()
                 .await
+                .starts_with("Random backoff ends the duel")
         })
         .await;
-        // The focused button was removed when the lesson closed, so the focus moves to the drawing of the cluster.
+        // The focused button was removed when the dialog closed, so the focus moves to the drawing of the cluster.
         assert_eq!(page.focused_name().await, "Cluster");
     });
 }

@@ -49,7 +49,7 @@ async fn challenge_status(page: &Page) -> String {
 async fn solve(page: &Page) -> u32 {
     let acts = [
         "P proposes",
-        "P’s Prepare to all",
+        "to all: P’s Prepare",
         "P’s Accept to B",
         "Q proposes",
         "Q’s Prepare to A",

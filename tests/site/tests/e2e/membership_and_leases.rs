@@ -87,7 +87,7 @@ fn an_embed_draws_the_lease_and_marks_a_stale_read() {
 }
 
 #[test]
-fn sides_that_no_line_separates_are_numbered() {
+fn a_minority_that_no_line_separates_is_marked_as_cut_off() {
     browser_test(async |page| {
         page.open("?scenario=live-cluster&speed=8").await;
         page.click_button("Partition").await;
@@ -96,7 +96,7 @@ fn sides_that_no_line_separates_are_numbered() {
                 .await;
         }
         page.click_button("Split").await;
-        let is_numbered = "[...document.querySelectorAll('.parted text')].map(it => it.textContent.replace('side ', '')).join('') === '112222'";
-        wait_for_js(&page, "each process shows its side", is_numbered).await;
+        let is_marked = "[...document.querySelectorAll('.parted text')].map(it => it.textContent).join() === 'cut off,cut off'";
+        wait_for_js(&page, "both processes are marked", is_marked).await;
     });
 }

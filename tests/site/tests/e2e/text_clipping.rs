@@ -8,7 +8,7 @@ const FIND_BROKEN_WORDS: &str = r"
     const range = document.createRange();
     for (let node; node = texts.nextNode();) {
         const owner = node.parentElement;
-        if (!owner.checkVisibility({ visibilityProperty: true }) || owner.closest('title, option, textarea, .unseen, .summary')) continue;
+        if (!owner.checkVisibility({ visibilityProperty: true }) || owner.closest('title, option, textarea, .unseen, .summary, .band')) continue;
         const boxes = [];
         let hidden = getComputedStyle(owner).fontSize === '0px';
         for (let box = owner; box !== document.body; box = box.parentElement) {

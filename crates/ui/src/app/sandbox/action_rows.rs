@@ -142,9 +142,9 @@ impl Rows<'_> {
         let kind = names.kind_title(first.message.kind());
         let messages = self.title(broadcast);
         let (all, whom) = if broadcast.is_reply {
-            (t!("Deliver {messages} from all"), t!("from all"))
+            (t!("Deliver from all: {messages}"), t!("from all"))
         } else {
-            (t!("Deliver {messages} to all"), t!("to all"))
+            (t!("Deliver to all: {messages}"), t!("to all"))
         };
         let deliver = |messages| {
             Gesture::Deliver(Exchange {

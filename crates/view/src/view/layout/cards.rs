@@ -400,6 +400,13 @@ fn best_fitting(
             Form::Flat => !is_upright(size) && !is_ring,
             _ => true,
         };
+        // In a ring, the gaps are diagonal and hold more than their width says, so larger text is worth a part of them.
+        let is_magnified = is_ring && form == Form::Compact && scale > 1.0;
+        let needed = if is_magnified {
+            gap_share.min(GAP_SHARES[1])
+        } else {
+            gap_share
+        };
         // The wider margin is only for room that messages do not need.
         let edges = MARGINS
             .into_iter()
@@ -407,7 +414,7 @@ fn best_fitting(
             .filter(|_| is_suitable || gap_share == 0.0);
         let edge = edges
             .filter_map(|margin| edge_of(cards, margin))
-            .find(|&edge| fits(cards, edge, size, nodes, gap_share))?;
+            .find(|&edge| fits(cards, edge, size, nodes, needed))?;
         Some((cards, edge))
     };
     let any_form = |&gap_share: &f64| forms.into_iter().find_map(|form| fitting(gap_share, form));

@@ -129,9 +129,16 @@ pub struct Chip {
 }
 
 /// Abbreviates one of a workload's commands, which are all alike, to its number and its operation: "#2 add". After the
-/// operation, the number would read as its argument.
+/// operation, the number would read as its argument. Reads are counted apart from writes, so a read stays whole: a
+/// number in front would seem out of order.
 #[doc(hidden)]
 pub fn numbered(command: &str, number: &str) -> String {
+    if matches!(Request::parse(command), Ok(Request::Get(_))) {
+        return match number {
+            "1" => command.into(),
+            _ => format!("{command} #{number}"),
+        };
+    }
     format!(
         "#{number} {}",
         command.split(' ').next().unwrap_or_default()
