@@ -107,6 +107,7 @@ async function diagram(visit) {
 /** @type {(scenario: object, view: string) => (visit: Visit) => Promise<void>} */
 const chart = (scenario, view) => async visit => {
   await visit.post(await visit.exported({ ...scenario, view }, 'html'));
+  await visit.until(visit.page.locator('paxos-figure .box svg').first(), 50);
   await visit.wait(500);
 };
 

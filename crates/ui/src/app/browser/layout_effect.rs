@@ -13,7 +13,7 @@ type Pending = Cell<Option<Box<dyn FnOnce()>>>;
 
 /// Runs the effect after the first rendering, and after each one that changes `key`.
 #[hook]
-pub fn use_layout_effect(key: bool, effect: Box<dyn FnOnce()>) {
+pub fn use_layout_effect<K: PartialEq + 'static>(key: K, effect: Box<dyn FnOnce()>) {
     let pending = use_memo(key, |_| {
         let pending = Rc::new(Pending::new(Some(effect)));
         // Also run the effect from a microtask, which runs as soon as Yew yields. The reference is weak, because a

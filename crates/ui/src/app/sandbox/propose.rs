@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::{ONE_COLUMN, closest, set_lengths, window_size};
 use crate::app::browser::focus::focus_stage;
+use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page, TimeAction, ViewAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 use crate::app::widgets::icon::icon;
@@ -17,6 +18,8 @@ use crate::view::letters::bold_width;
 
 /// Half the width, in pixels, from which a value field has room for its button beside it.
 const ROOM_FOR_LABEL: f64 = 58.0;
+/// The same in a narrow window, whose fields have a larger font.
+const NARROW_ROOM_FOR_LABEL: f64 = 68.0;
 /// The same for a button that has only an icon.
 const ROOM_FOR_ICON: f64 = 44.0;
 /// The width that the button needs beside a name.
@@ -121,12 +124,17 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     let ValueFieldProps { id, dispatch, .. } = props;
     let node = use_node_ref();
     let placed = node.clone();
-    use_effect_with(props.area, move |&Area { at, w, h }| {
-        if let Some(form) = placed.cast::<HtmlElement>() {
-            set_lengths(&form, &[("left", at.x - w), ("top", at.y - h)]);
-            set_lengths(&form, &[("width", 2.0 * w), ("height", 2.0 * h)]);
-        }
-    });
+    let Area { at, w, h } = props.area;
+    // An ordinary effect could leave the field behind its card for a frame.
+    use_layout_effect(
+        props.area,
+        Box::new(move || {
+            if let Some(form) = placed.cast::<HtmlElement>() {
+                set_lengths(&form, &[("left", at.x - w), ("top", at.y - h)]);
+                set_lengths(&form, &[("width", 2.0 * w), ("height", 2.0 * h)]);
+            }
+        }),
+    );
     let onfocus = Callback::from(|event: FocusEvent| {
         event.target_unchecked_into::<HtmlInputElement>().select()
     });
@@ -143,7 +151,13 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         focus_stage();
         Some(Action::Cluster(ClusterAction::ProposeAlone(proposer)))
     });
-    let button_place = if props.area.w >= ROOM_FOR_LABEL {
+    let (width, _) = window_size();
+    let room_for_label = if width <= ONE_COLUMN {
+        NARROW_ROOM_FOR_LABEL
+    } else {
+        ROOM_FOR_LABEL
+    };
+    let button_place = if props.area.w >= room_for_label {
         "button-beside"
     } else if props.has_free_title
         && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE

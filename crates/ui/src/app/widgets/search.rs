@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::icon::icon;
 use crate::app::browser::dom::closest;
-use crate::app::browser::focus::focus_stage;
+use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, Dispatch, Lessons, OpenAction, Page};
 use crate::base::t;
 use crate::scenario::IDS;
@@ -21,7 +21,8 @@ pub fn search_field(class: &'static str, dispatch: &Dispatch) -> Html {
         if let Some(id) = IDS.iter().find(|it| Some(**it) == id.as_deref()) {
             event.prevent_default();
             dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
-            focus_stage();
+            // A lesson has a stage of its own, which does not exist yet.
+            focus_soon("svg.stage");
         }
     };
     let label = t!("Search, or ask a question");

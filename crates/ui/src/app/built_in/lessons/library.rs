@@ -70,9 +70,16 @@ pub fn Library(props: &PageProps) -> Html {
     let all = use_memo((), |()| {
         Vec::from_iter(IDS.iter().filter_map(|id| built_in(id)))
     });
+    let (own, exercises) = other_runs(page, dispatch);
+    let (above, below) = if page.is_sandbox() {
+        (own, Html::default())
+    } else {
+        (Html::default(), own)
+    };
     html! {
         <>
             { search_field("", dispatch) }
+            { above }
             <div class={classes!("catalog", (!page.is_sandbox()).then_some("lessons-first"))}>
                 { starting_points(dispatch) }
                 <div>
@@ -80,7 +87,7 @@ pub fn Library(props: &PageProps) -> Html {
                     <p class="nothing">{ th!("Each lesson builds on the previous one. Prefer to read? {article} and {sequel}", article = paxos_article(), sequel = log_article()) }</p>
                 </div>
             </div>
-            { other_runs(page, dispatch) }
+            { below }{ exercises }
             <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
         </>
     }
@@ -105,8 +112,8 @@ fn run_details(run: &Run) -> String {
 }
 
 /// Draws buttons for the user's other runs, newest first. A run with notes opens in the note editor. Runs that only
-/// change a lesson, as its exercise asks, are folded away.
-fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
+/// change a lesson, as its exercise asks, are returned second, folded away.
+fn other_runs(page: &Page, dispatch: &Dispatch) -> (Html, Html) {
     let session = page.session.borrow();
     let others = session.runs().iter().enumerate().rev();
     let others = others.filter(|(_, run)| run.id() != session.run().id() && Page::is_own_run(run));
@@ -125,22 +132,23 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
         ) + " ";
         html! { <button type="button" class="row" {onclick}><span>{ title }<small>{ run_details(run) }</small></span></button> }
     };
-    html! {
-        <>
-            if !own.is_empty() {
-                <section class="own" aria-label={t!("Your other runs")}>
-                    <h3>{ t!("Your other runs") }</h3>
-                    <div class="other-runs">{ for own.iter().map(entry) }</div>
-                </section>
-            }
-            if !exercises.is_empty() {
-                <details class="fold">
-                    <summary><h3>{ t!("Lessons that you changed") }</h3><small>{ exercises.len() }</small></summary>
-                    <div class="other-runs">{ for exercises.iter().map(entry) }</div>
-                </details>
-            }
-        </>
-    }
+    let own = html! {
+        if !own.is_empty() {
+            <section class="own" aria-label={t!("Your other runs")}>
+                <h3>{ t!("Your other runs") }</h3>
+                <div class="other-runs">{ for own.iter().map(entry) }</div>
+            </section>
+        }
+    };
+    let exercises = html! {
+        if !exercises.is_empty() {
+            <details class="fold">
+                <summary><h3>{ t!("Lessons that you changed") }</h3><small>{ exercises.len() }</small></summary>
+                <div class="other-runs">{ for exercises.iter().map(entry) }</div>
+            </details>
+        }
+    };
+    (own, exercises)
 }
 
 /// The library's section for opening, saving and editing files.
