@@ -69,7 +69,10 @@ impl Possible {
 }
 
 fn by_text(cluster: &Cluster, mut values: Vec<Value>) -> Vec<Value> {
-    values.sort_by(|&one, &other| cluster.text(one).cmp(cluster.text(other)));
+    // A `u64` key shares its sorting code with the rest of the download, and there are few values.
+    let texts = Vec::from_iter(values.iter().map(|&value| cluster.text(value)));
+    let rank = |text| texts.iter().filter(|&&other| other < text).count() as u64;
+    values.sort_by_cached_key(|&value| rank(cluster.text(value)));
     values
 }
 

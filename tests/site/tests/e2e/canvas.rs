@@ -494,7 +494,7 @@ fn tab_visits_added_processes_with_those_of_their_role() {
 #[test]
 fn on_a_phone_a_bug_lowers_the_sheet_and_says_where_the_old_run_is() {
     browser_test(async |page| {
-        open_sandbox(&page, (360, 680), "Let me build").await;
+        open_sandbox(&page, (390, 750), "Let me build").await;
         page.step().await;
         page.show_tab("Rules").await;
         page.wait_for_animations().await;
@@ -502,6 +502,8 @@ fn on_a_phone_a_bug_lowers_the_sheet_and_says_where_the_old_run_is() {
         page.tap(Pointer::Mouse, switch).await;
         let is_lowered = "document.querySelector('.sheet').hidden && document.querySelector('.notice')?.textContent.includes('Run 1 is saved')";
         wait_for_js(&page, "the stage shows the notice", is_lowered).await;
+        let is_clear = "document.querySelector('.notice').getBoundingClientRect().bottom <= document.querySelector('.moves button').getBoundingClientRect().top";
+        wait_for_js(&page, "the next step is in view", is_clear).await;
     });
 }
 

@@ -357,6 +357,8 @@ fn picture(
             <g class="ticks">{ ticks(&scale, axis) }</g>
             if let Some(stroke) = pointed {
                 <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&names, &stroke, &events[stroke.event].fact) }</text>
+            } else if why {
+                <text class="tale" x={px(scale.right)} y={px(axis)}>{ t!("The thick messages led to the last event.") }</text>
             }
             if count == 0 { { empty_hint(run, &scale, height) } }
         </svg>

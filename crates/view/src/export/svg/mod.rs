@@ -162,12 +162,9 @@ fn draw<P: Described>(
     let order = Lanes::of(setup);
     // The parts are in painting order.
     let mut parts = sheet.cuts();
-    parts.extend(
-        sheet
-            .scales
-            .iter()
-            .flat_map(|it| named_lanes(setup, &order, it)),
-    );
+    for scale in &sheet.scales {
+        parts.extend(named_lanes(setup, &order, scale));
+    }
     parts.extend(strips.iter().map(Strip::phases));
     parts.extend(sheet.times(&|at| names.moment(Millis(at))));
     for (stroke, original) in strokes.iter().zip(diagram.strokes()) {

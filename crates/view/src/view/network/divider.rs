@@ -123,7 +123,9 @@ fn bands([left, right]: [&[Area]; 2], is_swapped: bool) -> Vec<Band> {
     };
     let mut bands = Vec::from_iter(left.iter().map(|area| alone(area, true)));
     bands.extend(right.iter().map(|area| alone(area, false)));
-    bands.sort_by(|one, other| one.top.total_cmp(&other.top));
+    // Positive numbers sort as their bits do. A `u64` key shares its sorting code with the rest of the download.
+    let highest = bands.iter().map(|band| band.top).fold(0.0, f64::min);
+    bands.sort_by_cached_key(|band| (band.top - highest).abs().to_bits());
     bands.dedup_by(|next, band| {
         let is_joined = next.top < band.bottom + MIN_BEND;
         if is_joined {

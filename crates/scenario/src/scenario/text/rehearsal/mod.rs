@@ -145,7 +145,7 @@ impl Rehearsal {
     /// Returns the commands of the lines that could happen.
     pub fn commands(&self) -> Vec<(Millis, Command)> {
         let mut duplicates = self.duplicates.clone();
-        duplicates.sort_by_key(|&(index, _)| index);
+        duplicates.sort_by_cached_key(|&(index, _)| index as u64);
         let (mut duplicates, mut commands) = (duplicates.into_iter().peekable(), Vec::new());
         for (index, entry) in self.script[..self.committed].iter().enumerate() {
             while let Some((_, which)) = duplicates.next_if(|&(before, _)| before == index) {

@@ -119,7 +119,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         // Before anything has happened, the caption says how to begin.
         None if obstacle.is_some() => obstacle.take().unwrap_or_default(),
         None if advice.why.is_empty() && run.is_fresh() && !page.is_at_rest() => {
-            html! { <p>{ t!("Press Play to start the cluster.") }</p> }
+            html! { if !page.time.mode.is_playing() { <p>{ t!("Press Play to start the cluster.") }</p> } }
         }
         None => html! { <p>{ look.prose(&std::mem::take(&mut advice.why)) }</p> },
     };
