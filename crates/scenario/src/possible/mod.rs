@@ -47,7 +47,7 @@ impl Possible {
             return Ok(Self::Any(fresh.map(|(id, _)| id).collect()));
         }
         let values = plans.bound.into_iter().map(|(value, _)| value);
-        Ok(Self::Only(by_text(cluster, values.collect())))
+        Ok(Self::Only(by_text(cluster, values)))
     }
 
     /// Returns the values that have been proposed and can be chosen, sorted by their text.
@@ -55,7 +55,7 @@ impl Possible {
         match self {
             Self::Any(_) => {
                 let proposed = (0..).map(Value).take(cluster.values().len());
-                by_text(cluster, proposed.collect())
+                by_text(cluster, proposed)
             }
             Self::Only(values) => values.clone(),
             Self::Chosen(vote) => vec![vote.value],
@@ -68,12 +68,13 @@ impl Possible {
     }
 }
 
-fn by_text(cluster: &Cluster, mut values: Vec<Value>) -> Vec<Value> {
-    // A `u64` key shares its sorting code with the rest of the download, and there are few values.
-    let texts = Vec::from_iter(values.iter().map(|&value| cluster.text(value)));
-    let rank = |text| texts.iter().filter(|&&other| other < text).count() as u64;
-    values.sort_by_cached_key(|&value| rank(cluster.text(value)));
-    values
+fn by_text(cluster: &Cluster, values: impl Iterator<Item = Value>) -> Vec<Value> {
+    let mut sorted = Vec::new();
+    for value in values {
+        let index = sorted.partition_point(|&other| cluster.text(other) <= cluster.text(value));
+        sorted.insert(index, value);
+    }
+    sorted
 }
 
 /// Checks the assumptions of Paxos's safety proof, on which the answer rests.

@@ -4,9 +4,13 @@
 //! Before each step, the cluster is copied with all rules intact. If the copy takes a different step, a broken rule
 //! made the difference.
 
+use crate::base::{ProcessId, ProcessSet};
 use crate::protocol::Mutations;
 use crate::scenario::{Note, Scenario, Subject, When};
-use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, Setup, SetupError, Token};
+use crate::simulation::{
+    Cluster, Command, Envelope, Event, Fact, Millis, Names, Nth, Phrase, Selector, Setup,
+    SetupError, Token,
+};
 
 /// A step of a counterexample.
 pub(super) struct Step {
@@ -93,6 +97,21 @@ fn step(
         _ => None,
     });
     let name = |id| scenario.setup.spec(id).name.clone();
+    let is_lost = |envelope: &Envelope| {
+        let drop = Command::Drop {
+            message: Selector::Nth(Nth::of(envelope)),
+        };
+        scenario.script.iter().any(|(_, command)| *command == drop)
+    };
+    let gets_nothing = |&id: &ProcessId| {
+        let mut own = sent.clone().filter(|envelope| envelope.to == id);
+        scenario.setup.spec(id).roles.acceptor && own.all(is_lost)
+    };
+    let missed = ProcessSet::from_iter(
+        sent.clone()
+            .map(|envelope| envelope.to)
+            .filter(gets_nothing),
+    );
     let mut about: Vec<Subject> = sent
         .map(|envelope| Subject::Message {
             kind: envelope.message.kind(),
@@ -126,6 +145,13 @@ fn step(
     // The difference may be in a later event of the step: a proposer that completes its quorum also picks its value.
     if let Some((done, _)) = differ.filter(|(done, _)| done.fact != step.fact) {
         text += &format!(" {}", says(cluster, done));
+    }
+    if !missed.is_empty() {
+        let acceptors = Names::new(&scenario.setup, cluster).list(&missed);
+        text += &format!(
+            " The network loses what it sends to {}.",
+            with_references(scenario, &acceptors)
+        );
     }
     Some(Step {
         note: Note {

@@ -64,7 +64,7 @@ fn the_bands_narrow_before_a_value_is_chosen() {
         forecast
             .bands
             .iter()
-            .map(|band| band.sentence.as_deref().unwrap()),
+            .map(|band| &*band.label.as_ref().unwrap().sentence),
     );
     assert_eq!(
         labels,

@@ -217,7 +217,7 @@ fn faults_move_no_resting_message() {
     user.act(Action::Time(TimeAction::Play));
     user.act(Action::Time(TimeAction::RunTo(Millis(60))));
     let mut rests = Rests::default();
-    let mut resting = |user: &User| {
+    let resting = |user: &User, rests: &mut Rests| {
         let (run, layout) = (user.run(), user.page.layout(Frame::new(390.0, 480.0)));
         let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
         let placement = layout.placement(&[]);
@@ -226,16 +226,17 @@ fn faults_move_no_resting_message() {
         rests.keep(run.cluster().now(), &mut flights);
         Vec::from_iter(flights.iter().map(|it| (it.envelope.id, it.pose.at)))
     };
-    let before = resting(&user);
+    let before = resting(&user, &mut rests);
     let (dropped, at) = before[0];
     let message = Selector::Id(dropped);
     user.edit(ClusterAction::Do(Command::Drop { message }));
     user.crash("E");
     assert!(before.len() > 5, "{before:?}");
-    assert_eq!(resting(&user), before[1..]);
-    // The cross of the dropped message stays in its place at the next pause.
+    assert_eq!(resting(&user, &mut rests), before[1..]);
     let dropped_at = Millis(user.time());
+    assert_eq!(rests.position(dropped_at, dropped), Some(at));
+    // The cross of the dropped message stays in its place at the next pause.
     user.act(Action::Time(TimeAction::RunTo(Millis(70))));
-    resting(&user);
+    resting(&user, &mut rests);
     assert_eq!(rests.position(dropped_at, dropped), Some(at));
 }

@@ -8,7 +8,9 @@ const FIND_BROKEN_WORDS: &str = r"
     const range = document.createRange();
     for (let node; node = texts.nextNode();) {
         const owner = node.parentElement;
-        if (!owner.checkVisibility({ visibilityProperty: true }) || owner.closest('title, option, textarea, .unseen, .summary, .band')) continue;
+        if (!owner.checkVisibility({ visibilityProperty: true }) || owner.closest('title, option, textarea, .unseen, .summary')) continue;
+        // A band hides a label that does not fit by moving all of it below the band's edge.
+        if (owner.getBoundingClientRect().top >= (owner.closest('.band')?.getBoundingClientRect().bottom ?? Infinity) - 1) continue;
         const boxes = [];
         let hidden = getComputedStyle(owner).fontSize === '0px';
         for (let box = owner; box !== document.body; box = box.parentElement) {

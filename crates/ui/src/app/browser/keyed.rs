@@ -149,7 +149,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
 pub struct Templates<S>(RefCell<Vec<(S, Element)>>);
 
 /// The capacity of the cache.
-const MAX_TEMPLATES: usize = 24;
+const MAX_TEMPLATES: usize = 128;
 
 impl<S: PartialEq + Clone> Templates<S> {
     /// Returns a copy of the node with this signature, which `make` builds if it is not cached.

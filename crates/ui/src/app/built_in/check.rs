@@ -73,6 +73,7 @@ pub fn Check(props: &PageProps) -> Html {
     html! {
         <section class="checker" lang="en" aria-labelledby="check-title" data-check={status}>
             <h2 id="check-title">{ "Check every schedule" }</h2>
+            <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
             if matches!(*search, Status::Running(_)) {
                 <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
             } else {
@@ -82,7 +83,6 @@ pub fn Check(props: &PageProps) -> Html {
             if let Status::Failed(why) = &*search {
                 <p class="verdict bad" role="alert">{ why }</p>
             }
-            <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
             if extension.is_none() {
                 <details class="asks">
                     <summary>{ "Bounds and property" }</summary>

@@ -200,6 +200,7 @@ impl Part<'_> {
             .take(MAX_MARKS);
         let strip = Strip::new(
             Names::new(setup, run.cluster()).knowing(run.values()),
+            self.order,
             // Widen the scale a little, so that a mark at the last instant survives rounding.
             TimeScale {
                 right: scale.right + 0.5,

@@ -179,46 +179,51 @@ impl Painter {
                     && !flights[index + 1..].iter().any(covers)
             }
         };
-        let placed = |index: usize, child: &Child| {
-            let flight = flights
-                .get(index)
-                .filter(|flight| is_candidate(index, flight))?;
-            Some((flight, position(flight, child, true)?))
-        };
-        let mut labels = Vec::new();
+        let (mut labels, mut labeled) = (Vec::new(), Vec::new());
         self.nodes.each(|index, child| {
-            labels.extend(
-                placed(index, child).map(|(Flight { trajectory, .. }, at)| Label {
-                    area: Area {
-                        at,
-                        w: trajectory.half.0,
-                        h: trajectory.half.1,
-                    },
+            let Some(flight) = flights.get(index) else {
+                return;
+            };
+            if is_candidate(index, flight)
+                && let Some(at) = position(flight, child, true)
+            {
+                let (w, h) = flight.trajectory.half;
+                labeled.push(index);
+                labels.push(Label {
+                    area: Area { at, w, h },
                     // While paused, the layout has already decided which labels have room.
-                    group: if still { index } else { trajectory.group() },
+                    group: if still {
+                        index
+                    } else {
+                        flight.trajectory.group()
+                    },
                     shown: still || child.labelled.get(),
-                }),
-            );
+                });
+            }
         });
         let surroundings = self.surroundings.borrow();
         choose_all(&mut labels, &surroundings.taken, surroundings.size);
-        let shown = labels.iter().filter(|label| label.shown);
-        let mut labels = labels.iter();
+        let shown = Vec::from_iter(
+            labeled
+                .into_iter()
+                .zip(labels)
+                .filter(|(_, label)| label.shown),
+        );
         self.nodes.each(|index, child| {
-            let label = placed(index, child).and_then(|_| labels.next());
-            let label = label.filter(|label| label.shown);
+            let label = shown.iter().find(|(owner, _)| *owner == index);
             child.labelled.set(&child.node, label.is_some());
-            if let Some(at) = flights
-                .get(index)
-                .and_then(|flight| position(flight, child, label.is_some()))
-            {
-                child.put(at);
-            }
+            let at = match label {
+                Some((_, label)) => Some(label.area.at),
+                None => flights
+                    .get(index)
+                    .and_then(|flight| position(flight, child, false)),
+            };
+            let Some(at) = at else { return };
+            child.put(at);
             // A moving marker passes behind a label, whatever the order of their nodes.
-            let marker = child.last.get().filter(|_| !still && label.is_none());
-            let marker = marker.map(|at| Area { at, w: 1.0, h: 1.0 });
-            let is_behind = marker
-                .is_some_and(|marker| shown.clone().any(|label| marker.covers(&label.area) > 0.0));
+            let marker = Area { at, w: 1.0, h: 1.0 };
+            let covers = |(_, label): &(usize, Label)| marker.covers(&label.area) > 0.0;
+            let is_behind = !still && label.is_none() && shown.iter().any(covers);
             child.behind.set(&child.node, is_behind);
         });
     }

@@ -102,12 +102,12 @@ fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) ->
     let bands = forecast.bands.iter().zip(ends.chain([end]));
     let bands = bands.filter_map(|(band, to)| {
         let (from, to) = (x(band.from), x(to.min(end)));
-        let class = classes!("band", band.class);
+        let label = band.label.as_ref()?;
+        let class = classes!("band", label.class);
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
-        let (label, sentence) = (band.label.as_ref()?, band.sentence.as_ref()?);
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("long", sentence) }{ text("short", label) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
         })
     });
     bands.collect()

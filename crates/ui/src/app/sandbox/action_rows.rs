@@ -136,11 +136,11 @@ impl Rows<'_> {
         t!("{name}’s {kind}", name = names.name(first.from))
     }
 
-    /// Renders a broadcast. A delivered message keeps its place, so that no button moves under the pointer.
-    pub fn broadcast(&self, broadcast: &Broadcast<Message>) -> Html {
+    /// Renders a broadcast, whose title is `messages`. A delivered message keeps its place, so that no button moves
+    /// under the pointer.
+    pub fn broadcast(&self, broadcast: &Broadcast<Message>, messages: &str) -> Html {
         let (names, first) = (&self.look.names, &broadcast.first);
         let kind = names.kind_title(first.message.kind());
-        let messages = self.title(broadcast);
         let (all, whom) = if broadcast.is_reply {
             (t!("Deliver from all: {messages}"), t!("from all"))
         } else {
@@ -181,7 +181,7 @@ impl Rows<'_> {
         html! {
             <li key={first.id.0} class={self.look.hue_of_message(first)}>
                 <span title={content.clone()}>
-                    <b>{ self.look.prose(&messages) }</b>{ " " }
+                    <b>{ self.look.prose(messages) }</b>{ " " }
                     <small translate="no">{ content.strip_prefix(&kind).unwrap_or(&content) }</small>
                 </span>
                 { self.button(deliver(broadcast.waiting()), all, html! { <>{ t!("Deliver") }{ " " }<small>{ whom }</small></> }) }

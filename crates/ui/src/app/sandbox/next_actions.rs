@@ -50,7 +50,7 @@ pub fn NextActions(props: &PainterProps) -> Html {
     let row = |slot: &Slot| {
         let is_its = |broadcast: &&Broadcast<Message>| broadcast.first.id == slot.first;
         if let Some(broadcast) = listed.iter().copied().find(is_its) {
-            return rows.broadcast(broadcast);
+            return rows.broadcast(broadcast, &slot.title);
         }
         let is_folded = folded.iter().copied().any(|it| is_its(&it));
         let state = if is_folded {

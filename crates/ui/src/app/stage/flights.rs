@@ -44,12 +44,12 @@ pub fn on_page(
         && matches!(page.stage.tool, Tool::Drag | Tool::Drop)
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
-    let is_manual = moment.cluster.is_in_hand();
+    let all_wait = moment.cluster.is_in_hand() || moment.setup.network.hold;
     // The cluster's own records of the messages, also sorted by id, so that one pass finds them all. Skip them if they
     // are not needed.
     let mut envelopes = moment
         .cluster
-        .by_number(if is_offered || is_manual {
+        .by_number(if is_offered || all_wait {
             MAX_DRAWN_MESSAGES
         } else {
             0
@@ -60,9 +60,9 @@ pub fn on_page(
         let envelope = envelopes.find(|its| its.id == id);
         let mut appearance = Appearance::of(&trajectory, trajectory.labelled || !crowded);
         appearance.is_selected = page.stage.selected == Some(StageItem::Message(id));
-        // In manual delivery every message waits for the user, so mark as held only those that the user has chosen to
-        // hold back while the rest arrive.
-        if is_manual {
+        // In manual delivery and in a counterexample every message waits, so mark as held only those that the user has
+        // chosen to hold back while the rest arrive.
+        if all_wait {
             appearance.is_held = envelope
                 .zip(page.held_back())
                 .is_some_and(|(it, held)| held.holds(it));

@@ -40,9 +40,9 @@ impl Chunks {
         diagram: &Diagram,
         filter: Filter,
     ) -> Html {
-        let wanted = Some((filter, order.clone()));
-        if self.drawn_for != wanted {
-            self.drawn_for = wanted;
+        let is_current = |(known, lanes): &(Filter, Lanes)| *known == filter && lanes == order;
+        if !self.drawn_for.as_ref().is_some_and(is_current) {
+            self.drawn_for = Some((filter, order.clone()));
             self.settled.clear();
         }
         self.settled.resize(diagram.chunks(), None);

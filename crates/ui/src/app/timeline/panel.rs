@@ -162,6 +162,7 @@ fn Timed(props: &TimelineProps) -> Html {
             <div class="area" ref={area}>
                 { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.cycle)) }
             </div>
+            if *why { <p class="hint">{ t!("The thick messages led to the last event.") }</p> }
         </>
     }
 }
@@ -304,6 +305,7 @@ fn picture(
     let marks = marks.chain(run.built_in().and_then(wrong_line).map(|wrong| wrong.mark));
     let strip = Strip::new(
         names,
+        &margin.order,
         scale,
         &mut diagram.strokes().iter().filter(|it| filter.shows(it)),
         &mut marks.map(|mark| (mark, &events[mark.event].fact)),
@@ -357,8 +359,6 @@ fn picture(
             <g class="ticks">{ ticks(&scale, axis) }</g>
             if let Some(stroke) = pointed {
                 <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&names, &stroke, &events[stroke.event].fact) }</text>
-            } else if why {
-                <text class="tale" x={px(scale.right)} y={px(axis)}>{ t!("The thick messages led to the last event.") }</text>
             }
             if count == 0 { { empty_hint(run, &scale, height) } }
         </svg>

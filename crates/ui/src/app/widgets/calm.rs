@@ -4,9 +4,12 @@ use yew::prelude::*;
 
 use crate::app::browser::throttle::use_throttled;
 use crate::app::state::{CalmRevision, Dispatch, Mode, Page};
+use crate::view::flights::CROWD;
 
 /// How long a part beside the picture may lag behind it without the reader noticing, in milliseconds.
 const MAX_LAG: f64 = 100.0;
+/// The same in a crowd of messages, in which the reader follows no single one.
+const MAX_LAG_IN_CROWD: f64 = 500.0;
 
 /// Draws a part of the page that changes only when the user acts.
 pub fn calm(
@@ -47,7 +50,13 @@ struct ThrottledProps {
 
 #[component]
 fn Throttled(ThrottledProps { page, draw }: &ThrottledProps) -> Html {
-    let edits = use_throttled(&page.playback(), MAX_LAG).edits;
+    let is_crowded = page.run().cluster().count_under_way() > CROWD;
+    let lag = if is_crowded {
+        MAX_LAG_IN_CROWD
+    } else {
+        MAX_LAG
+    };
+    let edits = use_throttled(&page.playback(), lag).edits;
     let revision = (page.time.mode == Mode::Playing).then(|| page.calm_revision());
     html! { <Calm {revision} {edits} {draw} /> }
 }

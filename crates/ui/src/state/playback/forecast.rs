@@ -67,10 +67,17 @@ impl Mark {
 pub struct Band {
     /// The time at which it starts.
     pub from: Millis,
-    /// The values in a few words, if they are known.
-    pub label: Option<String>,
+    /// What it says, if the values are known.
+    pub label: Option<BandLabel>,
+}
+
+/// The words on a [`Band`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BandLabel {
+    /// The values in a few words.
+    pub values: String,
     /// The same with a verb, for a slider that has the room.
-    pub sentence: Option<String>,
+    pub sentence: String,
     /// The CSS class that says how far they have narrowed.
     pub class: &'static str,
 }
@@ -221,18 +228,22 @@ fn bands(run: &Run) -> Vec<Band> {
     };
     let names = paxos_sim::simulation::Names::new(&run.scenario().setup, run.cluster());
     let names = run.foreseeing(names).shortened(MAX_BAND_CHARS);
+    let label = |answer: Possible| {
+        let values = answer.label(&names);
+        let (sentence, class) = match answer {
+            Possible::Chosen(_) => (values.clone(), "decided"),
+            Possible::Only(_) => (t!("{values} can be chosen"), "narrowed"),
+            Possible::Any(_) => (t!("{values} can be chosen"), ""),
+        };
+        BandLabel {
+            values,
+            sentence,
+            class,
+        }
+    };
     let band = |band: possible::Band| Band {
         from: band.from,
-        class: match band.answer {
-            Ok(Possible::Chosen(_)) => "decided",
-            Ok(Possible::Only(_)) => "narrowed",
-            _ => "",
-        },
-        label: band.answer.as_ref().ok().map(|answer| answer.label(&names)),
-        sentence: band.answer.as_ref().ok().map(|answer| match answer {
-            Possible::Chosen(_) => answer.label(&names),
-            _ => t!("{values} can be chosen", values = answer.label(&names)),
-        }),
+        label: band.answer.ok().map(label),
     };
     possible::bands(run).into_iter().map(band).collect()
 }

@@ -350,7 +350,7 @@ fn last_frame_shows_a_violation_in_red_and_in_text() {
         assert!(
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
-        assert!(last.contains("✗ also chosen") && last.contains("class=\"split\""));
+        assert!(last.contains("◆ also chosen") && last.contains("class=\"split\""));
         for once in [
             "members rival\"",
             ">highest reported to 1.Q, ignored<",

@@ -151,15 +151,15 @@ fn draw<P: Described>(
         let at = place(moment);
         (Mark { at, ..mark }, &events[mark.event].fact)
     });
+    let order = Lanes::of(setup);
     let strips = Vec::from_iter(sheet.scales.iter().enumerate().map(|(index, &scale)| {
         let mut strokes = strokes.iter().filter(|it| sheet.has_message(index, it));
         let mut marks = marks
             .clone()
             .filter(|(it, _)| sheet.has(index, it.at, it.at));
-        Strip::new(names, scale, &mut strokes, &mut marks)
+        Strip::new(names, &order, scale, &mut strokes, &mut marks)
     }));
 
-    let order = Lanes::of(setup);
     // The parts are in painting order.
     let mut parts = sheet.cuts();
     for scale in &sheet.scales {

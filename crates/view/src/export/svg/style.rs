@@ -8,7 +8,7 @@ text{font-size:12px}.lane{font-size:13px;text-anchor:end}.soft{fill:#565e6d}.rol
 path{fill:none}.lanes{stroke:#d5d1c6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.04}
 .nack{color:#565e6d}.beside{color:#6b7280}.outcome,.chosen{color:#855c00}.wrong,.crash,.violated,.crosses{color:#a4262c}.learned,.healed,.moment.restart{color:#1b6e4b}.restart{color:#1d2330}
 .strokes path,.strokes circle{fill:none;stroke:currentColor;stroke-width:1.1}.strokes .two{stroke-width:2}.strokes .nack{stroke-width:1}
-.strokes .head{fill:currentColor;stroke:none}.strokes .open{opacity:.45}.strokes .held{stroke-dasharray:1.5 4;stroke-linecap:round}.many .strokes path{stroke-width:.7}.many .strokes .two{stroke-width:1.4}
+.strokes .head{fill:currentColor;stroke:none}.strokes .open{opacity:.45}.strokes .quiet{stroke-width:.8;stroke-dasharray:none;stroke-opacity:.3;fill-opacity:.3}.strokes .held{stroke-dasharray:1.5 4;stroke-linecap:round}.many .strokes path{stroke-width:.7}.many .strokes .two{stroke-width:1.4}
 .crosses,.moment,.mark{stroke:currentColor}.crosses{stroke-width:1.8}.moment{stroke-dasharray:2 4}
 .mark{stroke-width:3;stroke-linejoin:round;stroke-linecap:round}.mark.chosen{fill:currentColor;stroke:#fbfaf7;stroke-width:1.5}
 text.says{font-size:12px;fill:currentColor;paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round;stroke-dasharray:none}text.outcome{font-weight:700;stroke-width:8px}

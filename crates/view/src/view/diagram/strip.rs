@@ -59,19 +59,20 @@ pub struct Strip<'a, P: Described> {
     pub strokes: Vec<&'a Stroke<P::Message>>,
     /// The marks in the strip, each with its event.
     pub marks: Vec<(Mark, &'a Fact<P>)>,
-    order: Lanes,
+    order: &'a Lanes,
 }
 
 impl<'a, P: Described> Strip<'a, P> {
     /// Creates a strip with the messages and marks that its scale shows.
     pub fn new(
         names: Names<'a, P>,
+        order: &'a Lanes,
         scale: TimeScale,
         strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
         marks: &mut dyn Iterator<Item = (Mark, &'a Fact<P>)>,
     ) -> Self {
         Self {
-            order: Lanes::of(names.setup()),
+            order,
             names: names.shortened(MAX_VALUE_LENGTH),
             scale,
             strokes: strokes.filter(|it| is_in(it, &scale)).collect(),

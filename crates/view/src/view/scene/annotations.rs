@@ -69,12 +69,12 @@ pub fn outlines(hues: Hues, floor: &Floor) -> Element {
     Element::default().with_all(all("glow").chain(all("members")))
 }
 
-/// Draws a diamond for the quorum that chose the first value, and a cross for its rival.
+/// Draws a diamond for the quorum that chose the first value, and an exclamation mark for its rival.
 fn sign(kind: OutlineKind, at: Point) -> Option<Element> {
     let data = match kind {
         OutlineKind::Forming => return None,
         OutlineKind::Chosen => "M0-3.5L3.5 0 0 3.5-3.5 0Z",
-        OutlineKind::Rival => "M-3-3L3 3M3-3L-3 3",
+        OutlineKind::Rival => "M-.2-3.6h.4L0 .6zM-.1 3.6h.2v.1z",
     };
     Some(Element::path(&[], data).placed(at, 1.0))
 }

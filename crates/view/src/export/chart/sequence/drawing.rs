@@ -420,7 +420,7 @@ impl Painter<'_> {
         let colored = |element| Element::new("g", &[message.color]).with(element);
         self.behind.add(
             leg.events,
-            colored(Element::path(&["wire", "dotted faint"], &path)),
+            colored(Element::path(&["wire", "dotted"], &path)),
         );
         self.sheet.add(leg.events, colored(departure(sent)));
     }
@@ -472,7 +472,7 @@ fn own(fate: Fate, at: Point) -> Element {
 
 /// Marks the sending of a message that arrives late.
 fn departure(at: Point) -> Element {
-    Element::path(&["plate", "edged"], &format!("M{at}m-2 -2h4v4h-4z"))
+    Element::path(&["plate", "edged"], &format!("M{at}m-3 -3h6v6h-6z"))
 }
 
 /// Marks an acceptor of the quorum that chooses a value.

@@ -402,7 +402,7 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     let is_stuck = |vote| cluster.is_tally_stuck(None, vote, &attempt.voted_by);
     let summary = match tone {
         Tone::Chosen => t!("◆ chosen").into(),
-        Tone::Violation => t!("✗ also chosen").into(),
+        Tone::Violation => t!("◆ also chosen").into(),
         Tone::Plain if attempt.voted_by.is_empty() => match attempt.refusers().len() {
             0 => t!(
                 "{count} promised" | "{count} promised",

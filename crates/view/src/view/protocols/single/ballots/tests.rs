@@ -71,7 +71,7 @@ fn an_ignored_vote_is_marked_beside_two_chosen_values() {
             "Pale Hello! | Filled World",
             "Pale Hello | Filled World",
             "Pale Hello | Filled World",
-            "◆ chosen | ✗ also chosen",
+            "◆ chosen | ◆ also chosen",
             "highest reported to 1.Q, ignored"
         ]
     );
