@@ -2,7 +2,6 @@
 // Rewrites the style sheets for the oldest supported browsers and minifies them.
 // Lightning CSS does most of it, but cannot lower `dvh` or `:has()`.
 
-import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -24,7 +23,8 @@ function lowerHas(css) {
     if (/,|^[+~]\s*\S+\s/.test(relative.replace(/\(.*?\)/g, ''))) {
       throw new Error(`:has(${relative}) cannot be lowered: put a list in :is(), and one compound after + or ~`);
     }
-    const token = `h${createHash('sha256').update(relative).digest('hex').slice(0, 6)}`;
+    const tokens = Object.keys(relatives);
+    const token = tokens.find(known => relatives[known] === relative) ?? `h${tokens.length}`;
     relatives[token] = relative;
     left -= 1;
     return `:is(:has(${relative}), :where([data-has~="${token}"]), :not(*) ${relative})`;
@@ -46,7 +46,7 @@ function lowerDvh(css) {
 export function lowerStyles() {
   const targets = Object.fromEntries(Object.entries(OLDEST).map(([name, version]) => [name, version << 16]));
   targets.ios_saf = targets.safari;
-  for (const filename of readdirSync(folder).filter(name => name.endsWith('.css'))) {
+  for (const filename of readdirSync(folder).filter(name => name.endsWith('.css')).sort()) {
     const file = join(folder, filename);
     const code = Buffer.from(lowerDvh(lowerHas(readFileSync(file, 'utf8'))));
     const result = tool('lightningcss').transform({ filename, code, targets, minify: true });

@@ -214,6 +214,14 @@ mod tests {
     }
 
     #[test]
+    fn a_step_names_the_acceptors_that_its_broadcast_never_reaches() {
+        let described = described(Mutation::OwnValueAlways);
+        let first = "to every acceptor. The network loses what it sends to C.";
+        assert!(described[1].ends_with(first), "{described:#?}");
+        assert!(!described[2].contains("loses"), "{described:#?}");
+    }
+
+    #[test]
     fn only_the_forbidden_step_says_what_correct_paxos_does() {
         let cases = [
             (Mutation::OwnValueAlways, "it must send Accept(1.Q, Hello)"),

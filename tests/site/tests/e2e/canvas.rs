@@ -517,3 +517,29 @@ fn a_phones_menu_has_at_most_ten_items() {
         assert_eq!(page.eval::<usize>(script).await, 10);
     });
 }
+
+#[test]
+fn two_chosen_values_stop_playback_and_lead_to_their_cause() {
+    browser_test(async |page| {
+        for size in [(1280, 800), (360, 640)] {
+            page.set_viewport(size.0, size.1).await;
+            page.open_in_sandbox("?scenario=own-value-always&speed=50")
+                .await;
+            page.click_button("Play").await;
+            page.button("Go to the cause").await;
+            let conflict = page.time().await;
+            wait_for_js(
+                &page,
+                "both quorums are marked",
+                "document.querySelector('.seal.chosen') && document.querySelector('.seal.rival')",
+            )
+            .await;
+            page.click_button("Go to the cause").await;
+            page.wait_until("an earlier moment is shown", async |page| {
+                page.time().await < conflict
+            })
+            .await;
+            page.clear_storage().await;
+        }
+    });
+}

@@ -4,6 +4,8 @@ use std::time::Duration;
 
 use site_tests::{Page, browser_test};
 
+use crate::live_cluster::wait_for_js;
+
 async fn open_check(page: &Page, query: &str) {
     page.open(query).await;
     page.show_tab("Check").await;
@@ -173,6 +175,13 @@ fn the_verdict_is_still_there_after_its_counterexample() {
         page.click_button("Check").await;
         wait_for_check(&page, "violated").await;
         page.click_button("Play it").await;
+        page.click_button("Skip to the end").await;
+        wait_for_js(
+            &page,
+            "the last note is shown",
+            "document.querySelector('.story').innerText.includes('Two values are chosen')",
+        )
+        .await;
         page.click_button("Back to your cluster").await;
         page.button("Play it").await;
         assert!(check_status(&page).await.1.contains("Violated in 12 steps"));

@@ -28,6 +28,8 @@ use super::background::message;
 
 /// The maximum number of messages that are drawn and listed. Those that arrive next are preferred.
 pub const MAX_DRAWN_MESSAGES: usize = PARTS.stage.max_drawn_messages;
+/// The most labels of a moving crowd, which has no room for more. The oldest broadcasts get them.
+const MAX_LABELS_IN_CROWD: usize = 16;
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
 pub fn on_page(
@@ -55,10 +57,17 @@ pub fn on_page(
             0
         })
         .into_iter();
+    let mut labels_left = if page.time.mode.is_still() {
+        usize::MAX
+    } else {
+        MAX_LABELS_IN_CROWD
+    };
     let dress = |trajectory: flights::Flight<Style>| {
         let id = trajectory.envelope.id;
         let envelope = envelopes.find(|its| its.id == id);
-        let mut appearance = Appearance::of(&trajectory, trajectory.labelled || !crowded);
+        let has_label = !crowded || trajectory.labelled && labels_left > 0;
+        labels_left -= usize::from(crowded && has_label);
+        let mut appearance = Appearance::of(&trajectory, has_label);
         appearance.is_selected = page.stage.selected == Some(StageItem::Message(id));
         // In manual delivery and in a counterexample every message waits, so mark as held only those that the user has
         // chosen to hold back while the rest arrive.

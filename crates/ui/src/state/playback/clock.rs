@@ -3,6 +3,7 @@
 //! A *note* is a text attached to a moment of a run. The *pace* is the number of virtual milliseconds that pass per
 //! real millisecond, at speed 1.
 
+use crate::history::Run;
 use crate::view::flights::CROWD;
 
 use crate::state::{Action, Build, Editing, LessonAction, Mode, Page, SideBySide, TimeAction};
@@ -73,7 +74,24 @@ impl Page {
         let glide =
             |passed| side_by_side.instant.get() + passed * side_by_side.pace * self.time.speed;
         side_by_side.instant.set(frame.map_or(next, glide));
-        (side_by_side.instant.get() >= next).then_some(DUE)
+        let [left, right] = side_by_side
+            .pages
+            .each_ref()
+            .map(|page| self.batch(&page.run(), side_by_side.pace));
+        let stop = side_by_side
+            .pause
+            .unwrap_or(side_by_side.comparison.end.0 as f64);
+        let due = (next + left.max(right)).min(stop).max(next);
+        (frame.is_none() || side_by_side.instant.get() >= due).then_some(DUE)
+    }
+
+    /// Returns the virtual milliseconds for which an event waits, so that it is shown together with later ones.
+    fn batch(&self, run: &Run, pace: f64) -> f64 {
+        if run.cluster().count_under_way() > CROWD {
+            BATCH * pace * self.time.speed
+        } else {
+            0.0
+        }
     }
 
     /// Handles the tick of a timer, which ends a wait or moves the displayed time straight to the next event.
@@ -130,12 +148,7 @@ impl Page {
                 let instant = shown + passed * self.time.pace.get() * self.time.speed;
                 let instant = instant.min(caption);
                 self.time.instant.set(instant);
-                let is_crowded = run.cluster().count_under_way() > CROWD;
-                let batch = if is_crowded {
-                    BATCH * self.time.pace.get() * self.time.speed
-                } else {
-                    0.0
-                };
+                let batch = self.batch(run, self.time.pace.get());
                 (instant >= (due + batch).min(note).min(caption)).then_some(DUE)
             }
         }
