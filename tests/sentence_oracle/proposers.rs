@@ -335,7 +335,8 @@ impl Record {
         }));
         self.expect(Invariant::LearnedImpliesChosen, true, next);
         let value = quoted(value, names);
-        let sentence = format!("{me} knows that {value} is chosen: {who} voted in {ballot}");
+        let sentence =
+            format!("{me} knows that {value} is chosen: it has heard that {who} voted in {ballot}");
         Some(("vote-quorum", sentence))
     }
 

@@ -109,7 +109,7 @@ fn proposer_phase_2_steps_have_the_expected_sentences() {
                 value: HELLO,
                 voted_by: [A, B].into_iter().collect(),
             }),
-            "P knows that “Hello” is chosen: A and B voted in 2.P",
+            "P knows that “Hello” is chosen: it has heard that A and B voted in 2.P",
         ),
     ]);
 }

@@ -3,7 +3,7 @@
 //! clicked.
 
 use paxos_sim::protocol::Invariant;
-use paxos_sim::simulation::Millis;
+use paxos_sim::simulation::{Command, Millis};
 use paxos_ui::state::{Action, ClusterAction, Experiment, Mode, TimeAction, Timing};
 use paxos_view::view::log_status::leader;
 
@@ -108,6 +108,33 @@ fn experiments_work_one_after_another() {
             try_out(&mut user, second, &format!("after {first:?}"));
         }
     }
+}
+
+#[test]
+fn a_crashed_server_stays_down_while_it_is_replaced() {
+    let mut user = live_at(700);
+    let crashed = leader(user.run().cluster()).unwrap();
+    try_out(&mut user, Experiment::CrashLeader, "first");
+    try_out(&mut user, Experiment::ReplaceServer, "after a crash");
+    let run = user.run();
+    assert!(run.cluster().is_removed(crashed));
+    assert!(
+        !run.commands()
+            .any(|(_, it)| matches!(it, Command::Restart { .. }))
+    );
+}
+
+#[test]
+fn an_experiment_says_when_it_repairs_earlier_faults() {
+    let mut user = live_at(700);
+    try_out(&mut user, Experiment::CrashLeader, "first");
+    assert!(user.page.feedback.notices.is_empty());
+    user.edit(ClusterAction::Experiment(Experiment::CrashLeader));
+    let notices = format!("{:?}", user.page.feedback.notices);
+    assert!(
+        notices.contains("Earlier faults were repaired"),
+        "{notices}"
+    );
 }
 
 #[test]

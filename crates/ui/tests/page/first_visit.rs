@@ -107,12 +107,8 @@ fn the_live_clusters_commands_look_different() {
     let cells =
         BTreeSet::from_iter((0..count as u32).map(|value| in_cell(&cluster, Value(value)).0));
     assert!(count > 2 && cells.len() == count, "{cells:?}");
-    let unnumbered = Vec::from_iter(cells.iter().filter(|cell| !cell.contains('#')));
-    assert_eq!(unnumbered, ["get x", "no-op"]);
-    assert!(
-        cells.contains("#2 add") && cells.contains("get x #2"),
-        "{cells:?}"
-    );
+    let expected = ["#1 add", "#2 add", "#3 add", "#4 add", "get x", "no-op"];
+    assert_eq!(Vec::from_iter(cells), expected);
 }
 
 #[test]

@@ -113,7 +113,7 @@ impl Sentences<'_> {
             } => {
                 let (value, voters) = (self.names.value(value), self.names.list(voted_by));
                 tp!(
-                    "{me} knows that {value} is chosen: {voters} voted in {ballot}",
+                    "{me} knows that {value} is chosen: it has heard that {voters} voted in {ballot}",
                     ballot = self.ballot(ballot)
                 )
             }

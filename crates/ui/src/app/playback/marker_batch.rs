@@ -10,6 +10,7 @@ use std::fmt::Write;
 use web_sys::Element;
 
 use crate::simulation::MessageId;
+use crate::view::element::class_if;
 use crate::view::flights::Flight;
 use crate::view::geometry::{Point, length};
 use crate::view::hues::CLASSES;
@@ -23,9 +24,8 @@ use crate::app::browser::keyed::svg_element;
 pub struct MarkerBatch {
     /// Each message, with its indexes into `paths` and `outlines`.
     markers: Vec<(Flight<Style>, usize, usize)>,
-    /// For each path: the message kind and hue (color index) that it draws, its element, and whether it currently draws
-    /// anything.
-    paths: Vec<((&'static str, usize), Option<Element>, bool)>,
+    /// For each path: the style that it draws, its element, and whether it currently draws anything.
+    paths: Vec<(Style, Option<Element>, bool)>,
     /// The cached SVG path data of a marker, by shape and direction. There are a few hundred combinations at most.
     outlines: Vec<((Outline, Heading), String)>,
     /// The virtual time at which the markers were last drawn.
@@ -51,10 +51,10 @@ impl MarkerBatch {
         }
         self.markers.clear();
         for flight in flights {
-            let style @ Style { kind, hue, .. } = flight.envelope.message;
-            let known = self.paths.iter().position(|path| path.0 == (kind, hue));
+            let style = flight.envelope.message;
+            let known = self.paths.iter().position(|path| path.0 == style);
             let path = known.unwrap_or_else(|| {
-                self.paths.push(((kind, hue), path(layer, style), false));
+                self.paths.push((style, path(layer, style), false));
                 self.paths.len() - 1
             });
             let look = (style.outline, heading(flight.way));
@@ -104,8 +104,14 @@ impl MarkerBatch {
 /// Adds an empty path that looks like the body of a message of this kind.
 fn path(layer: &Element, style: Style) -> Option<Element> {
     let document = layer.owner_document()?;
-    let fill = if style.is_filled { "filled" } else { "" };
-    let class = format!("flight {} {} {fill}", style.kind, CLASSES[style.hue]);
+    let (fill, quiet) = (
+        class_if(style.is_filled, "filled"),
+        class_if(style.is_quiet, "quiet"),
+    );
+    let class = format!(
+        "flight {} {} {fill} {quiet}",
+        style.kind, CLASSES[style.hue]
+    );
     let group = svg_element(&document, "g", &[("class", &class)])?;
     let path = svg_element(&document, "path", &[("class", "body")])?;
     group.append_child(&path).ok()?;

@@ -27,13 +27,15 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
             return (PARTS.header.lesson_header)(page, dispatch, theme);
         }
         let skip = Callback::from(|_: MouseEvent| focus_stage());
+        // Once the run has started, its caption says what to look at.
+        let is_at_start = page.time.instant.get() == 0.0 && !page.time.mode.is_playing();
         let tidy = IconButton::new(icondata_lu::LuLayoutGrid, t!("Tidy up"));
         html! {
             <header class="top toolbar">
                 <button type="button" class="skip" onclick={skip}>{ t!("Skip to the cluster") }</button>
                 { (PARTS.header.brand)(dispatch) }
                 { (PARTS.header.library)(page, dispatch) }
-                <p class="summary"><span>{ page.scenario().shown_summary() }</span></p>
+                <p class="summary">if is_at_start { <span>{ page.scenario().shown_summary() }</span> }</p>
                 { search_field("floating", dispatch) }
                 { undo_and_redo(page, dispatch) }
                 { share(page, dispatch) }

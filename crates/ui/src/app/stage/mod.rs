@@ -168,7 +168,8 @@ pub fn Stage(props: &StageProps) -> Html {
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
-    let rests = use_mut_ref(Rests::default);
+    // A resting place is a point on the screen, which means nothing once the processes have moved.
+    let rests = use_memo(figures.to_vec(), |_| RefCell::new(Rests::default()));
     let motion = motion(
         page,
         &scene,

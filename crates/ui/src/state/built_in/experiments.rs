@@ -98,12 +98,15 @@ fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -
     None
 }
 
-/// Heals all network links, releases held messages, fixes slow clocks, and restarts the servers that may safely return.
-fn repair(run: &mut Run) {
+/// Heals all network links, releases held messages, fixes slow clocks, and restarts the servers that may safely return,
+/// except the `spared` one. Returns whether there was anything to repair.
+fn repair(run: &mut Run, spared: Option<ProcessId>) -> bool {
     let cluster = run.cluster();
     let stopped = cluster.processes();
     // This filter also keeps servers that are running. `check` drops their restarts below.
-    let stopped = stopped.filter(|(id, its)| !its.has_lost_state() && !cluster.is_retired(*id));
+    let stopped = stopped.filter(|(id, its)| {
+        !its.has_lost_state() && !cluster.is_retired(*id) && Some(*id) != spared
+    });
     let restarts = stopped.map(|(process, _)| Command::Restart { process });
     let repairs = [
         Command::Heal { link: None },
@@ -118,7 +121,9 @@ fn repair(run: &mut Run) {
     });
     let repairs = repairs.into_iter().chain(restarts).chain(clocks);
     let repairs: Vec<_> = repairs.filter(|its| cluster.check(its).is_ok()).collect();
+    let is_needed = !repairs.is_empty();
     repairs.into_iter().for_each(|command| run.apply(command));
+    is_needed
 }
 
 fn crash_leader(run: &mut Run, leader: ProcessId) -> Option<Plan> {
@@ -208,6 +213,12 @@ fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     })
 }
 
+fn crashed_member(cluster: &Cluster) -> Option<ProcessId> {
+    let mut processes = cluster.processes();
+    let is_member = |id| cluster.roles(id).acceptor && !cluster.is_removed(id);
+    Some(processes.find(|&(id, its)| !its.up && is_member(id))?.0)
+}
+
 /// Returns a member other than the leader, preferably one that has lost its disk or is down.
 fn replaceable(run: &mut Run, leader: ProcessId) -> Option<ProcessId> {
     let cluster = run.cluster();
@@ -277,10 +288,11 @@ impl Page {
         }
         let before = self.run().commands_done();
         let outcome = match experiment {
-            Experiment::CrashLeader => self.attempt(crash_leader, translate(NO_LEADER)),
-            Experiment::IsolateLeader => self.attempt(isolate_leader, translate(NO_LEADER)),
+            Experiment::CrashLeader => self.attempt(crash_leader, None, translate(NO_LEADER)),
+            Experiment::IsolateLeader => self.attempt(isolate_leader, None, translate(NO_LEADER)),
             Experiment::LeaveGap => self.attempt(
                 leave_gap,
+                None,
                 t!("a gap needs a leader that can fill two slots at once; widen the window in Settings"),
             ),
             Experiment::ReplaceServer => self.replace_any(),
@@ -311,12 +323,16 @@ impl Page {
     fn attempt<T>(
         &mut self,
         attempt: fn(&mut Run, ProcessId) -> Option<T>,
+        spared: Option<ProcessId>,
         otherwise: &'static str,
     ) -> Result<T, &'static str> {
         let mut run = self.run().clone();
-        repair(&mut run);
+        let has_repaired = repair(&mut run, spared);
         let result = when_ready(&mut run, attempt).ok_or(otherwise)?;
         *self.run_to_command() = run;
+        if has_repaired {
+            self.notify(t!("Earlier faults were repaired first.").into());
+        }
         Ok(result)
     }
 
@@ -325,7 +341,12 @@ impl Page {
         if self.scenario().setup.extensions.window.is_none() {
             return Err(t!("no server can be replaced; set a window in Settings"));
         }
-        let server = self.attempt(replaceable, t!("no leader can replace a server now"))?;
+        // A crashed server stays down while it is replaced, unless the others cannot elect a leader.
+        let down = crashed_member(self.run().cluster());
+        let otherwise = t!("no leader can replace a server now");
+        let server = self
+            .attempt(replaceable, down, otherwise)
+            .or_else(|_| self.attempt(replaceable, None, otherwise))?;
         let before = self.run().commands_done();
         self.replace(server);
         if self.run().commands_done() == before {

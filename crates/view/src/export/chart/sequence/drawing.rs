@@ -472,7 +472,7 @@ fn own(fate: Fate, at: Point) -> Element {
 
 /// Marks the sending of a message that arrives late.
 fn departure(at: Point) -> Element {
-    Element::path(&["plate", "edged"], &format!("M{at}m-3 -3h6v6h-6z"))
+    Element::path(&["plate", "edged"], &format!("M{at}m-2 -2h4v4h-4z"))
 }
 
 /// Marks an acceptor of the quorum that chooses a value.
