@@ -382,10 +382,13 @@ impl Page {
     /// ignore clicks. Longer animations, such as the reading timer of a lesson's caption, affect neither colors nor
     /// clicks.
     pub async fn wait_for_animations(&self) {
-        let script = "const done = arguments[arguments.length - 1];
-            const short = document.getAnimations().filter(a => a.effect.getComputedTiming().endTime < 1000);
-            Promise.allSettled(short.map(a => a.finished)).then(() => done(null))";
-        self.eval_with_callback(script).await
+        // Poll, because Firefox and WebKit never settle `finished` for some transitions of a change of theme.
+        let script = "const isShort = it => it.effect.getComputedTiming().endTime < 1000;
+            return !document.getAnimations().some(it => isShort(it) && it.playState === 'running')";
+        self.wait_until("the short animations have ended", async |page| {
+            page.eval(script).await
+        })
+        .await
     }
 
     /// Waits for two frames, by which the page has been told of any change in an element's size.

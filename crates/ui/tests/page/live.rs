@@ -203,6 +203,19 @@ fn playback_resumes_after_a_server_is_replaced() {
 }
 
 #[test]
+fn a_new_server_joins_the_larger_side_of_a_partition() {
+    let mut user = live();
+    user.wait_until("a slot is chosen", |user| user.chosen().is_some());
+    let groups = vec![vec![ProcessId(1)], [0, 2, 3, 4, 5].map(ProcessId).into()];
+    user.edit(ClusterAction::Do(Command::Partition { groups }));
+    user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
+    let is_cut = |id: &u16| user.run().cluster().is_cut(ProcessId(6), ProcessId(*id));
+    assert_eq!(Vec::from_iter((0..6).filter(is_cut)), [1]);
+    user.undo();
+    assert_eq!(user.run().commands().count(), 1);
+}
+
+#[test]
 fn a_change_that_is_stuck_behind_a_partition_is_offered_again() {
     let mut user = live();
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());

@@ -302,17 +302,9 @@ impl Page {
             Ok(plan) => plan,
             Err(why) => return self.explain(why),
         };
-        {
-            let session = self.session.borrow();
-            let run = session.run();
-            self.tools.experiment = Some(Rc::new(ExperimentForecast::new(run, plan)));
-            // Group the experiment's commands, so that Undo takes them back at once.
-            if let Some((first, _)) = run.commands().nth(before) {
-                self.history
-                    .started_together
-                    .push((run.id(), first.steps..run.cursor().steps));
-            }
-        }
+        let forecast = ExperimentForecast::new(&self.run(), plan);
+        self.tools.experiment = Some(Rc::new(forecast));
+        self.group_commands_since(before);
         (self.stage.selected, self.time.past_end) = (None, true);
         self.sync_clock();
         self.time.mode = Mode::Playing;

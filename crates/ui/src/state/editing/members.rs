@@ -9,7 +9,7 @@ use crate::base::i18n::translate;
 use crate::base::{ProcessId, t};
 use crate::history::RunId;
 use crate::scenario::{Place, Scenario, built_in, tidy};
-use crate::simulation::{Backoff, Command, Names, Roles, refusal};
+use crate::simulation::{Backoff, Cluster, Command, Link, Names, Roles, refusal};
 use crate::view::area::Area;
 use crate::view::arrange::{arranged, is_tidy};
 use crate::view::frame::Frame;
@@ -21,6 +21,14 @@ use crate::state::{Editing, ManualDelivery, Mode, Offer, Page, StageItem, Tool};
 
 /// The maximum number of commands that a notice lists as impossible to replay.
 const MAX_LISTED: usize = 3;
+
+/// Returns the processes that the best connected one cannot reach. Clients are left out, because they forward nothing.
+fn unreachable(cluster: &Cluster) -> Vec<ProcessId> {
+    let ids = || cluster.processes().map(|(id, _)| id);
+    let cut_from = |from| Vec::from_iter(ids().filter(|&to| cluster.is_cut(from, to)));
+    let peers = ids().filter(|&id| !cluster.roles(id).client);
+    peers.map(cut_from).min_by_key(Vec::len).unwrap_or_default()
+}
 
 impl Page {
     /// Returns the current cluster as a scenario without a script, to start the user's own run from.
@@ -249,19 +257,30 @@ impl Page {
         }
         let was_at_rest = self.is_at_rest();
         let places = self.places();
+        let (before, unreachable) = (
+            self.run().commands_done(),
+            unreachable(self.run().cluster()),
+        );
         let mut run = self.run_to_command();
         let joined = match run.built_in_mut() {
             Some(run) if roles.acceptor => run.add_server(roles, place, replaces),
             Some(run) => run.join(roles, place),
             None => return,
         };
-        // Keep the other processes where they were.
-        if joined.is_ok() {
+        if let Ok(new) = joined {
+            // A new process must not bridge a partition.
+            for other in unreachable {
+                run.apply(Command::Cut {
+                    link: Link::both_ways(new, other),
+                });
+            }
+            // Keep the other processes where they were.
             for (id, place) in (0..).map(ProcessId).zip(places) {
                 run.move_process(id, place);
             }
         }
         drop(run);
+        self.group_commands_since(before);
         if let Err(error) = joined {
             self.refuse(&error);
         } else if roles.acceptor && was_at_rest && !self.is_manual() {

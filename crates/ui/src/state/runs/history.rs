@@ -187,6 +187,16 @@ impl Page {
         run
     }
 
+    /// Groups the commands after the first `count`, so that Undo takes them back at once.
+    pub(in crate::state) fn group_commands_since(&mut self, count: usize) {
+        let session = self.session.borrow();
+        let run = session.run();
+        if let Some((first, _)) = run.commands().nth(count) {
+            let steps = first.steps..run.cursor().steps;
+            self.history.started_together.push((run.id(), steps));
+        }
+    }
+
     /// Undoes or redoes a command with `step`, and then the other commands that were given together with it.
     fn repeat_within_group(&mut self, step: fn(&mut Run) -> bool) {
         let mut session = self.session.borrow_mut();

@@ -147,8 +147,9 @@ fn straight_parts(bands: &[Band], size: Point) -> Option<Vec<[Point; 2]>> {
     for band in bands {
         let (low, high) = (band.left.unwrap_or(0.0), band.right.unwrap_or(size.x));
         x = match middle(band) {
+            // Bend no further than needed, or the line would cross links within a side.
+            _ if high - low >= 2.0 * MARGIN => x.clamp(low + MARGIN, high - MARGIN),
             Some(middle) if high - low >= MIN_GAP => middle,
-            None if high - low >= 2.0 * MARGIN => x.clamp(low + MARGIN, high - MARGIN),
             _ => return None,
         };
         parts.push([band.top, band.bottom].map(|y| Point { x, y }));
@@ -188,7 +189,19 @@ mod tests {
         );
         assert_eq!(
             columns.unwrap(),
-            "M0 250L90 250C150 250 150 100 210 100L400 100"
+            "M0 250L90 250C150 250 150 106 210 106L400 106"
+        );
+    }
+
+    #[test]
+    fn the_divider_bends_no_further_than_needed() {
+        let others = [card(260.0, 50.0), card(50.0, 200.0), card(260.0, 350.0)];
+        let path = Divider::between(&others, &[card(330.0, 200.0)], SIZE)
+            .unwrap()
+            .path();
+        assert!(
+            path.starts_with("M314 0L314 80C314 125 276 125 276 170"),
+            "{path}"
         );
     }
 
