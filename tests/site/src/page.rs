@@ -382,9 +382,10 @@ impl Page {
     /// ignore clicks. Longer animations, such as the reading timer of a lesson's caption, affect neither colors nor
     /// clicks.
     pub async fn wait_for_animations(&self) {
-        // Poll, because Firefox and WebKit never settle `finished` for some transitions of a change of theme.
-        let script = "const isShort = it => it.effect.getComputedTiming().endTime < 1000;
-            return !document.getAnimations().some(it => isShort(it) && it.playState === 'running')";
+        // In Firefox and WebKit, a transition inside a closed `<details>` never ends.
+        let script = "const isShort = ({ effect }) => effect.getComputedTiming().endTime < 1000;
+            const isSeen = ({ effect, playState }) => playState === 'running' && effect.target.checkVisibility();
+            return !document.getAnimations().some(it => isShort(it) && isSeen(it))";
         self.wait_until("the short animations have ended", async |page| {
             page.eval(script).await
         })
