@@ -176,3 +176,19 @@ fn a_lost_disk_becomes_a_broken_rule() {
     });
     assert!(run.as_text().unwrap().contains("break amnesia\n"));
 }
+
+#[test]
+fn a_reply_that_a_partition_loses_is_written_as_lost() {
+    let mut run = Run::new(built_in("hello").unwrap().into()).unwrap();
+    let (a, proposer) = (ProcessId(1), ProcessId(0));
+    while !run.cluster().under_way().any(|it| it.from == a) {
+        run.step();
+    }
+    run.apply(Command::Cut {
+        link: Link::both_ways(a, proposer),
+    });
+    let run = run.completed();
+    let text = run.as_text().unwrap();
+    assert!(text.contains("\nA promise -> P lost\n"), "{text}");
+    assert_same_as(&text, &run);
+}

@@ -173,6 +173,22 @@ pub fn next_lesson(
     html! { <button type="button" {class} title={position.question()} {onclick}>{ position.next_label() }</button> }
 }
 
+/// Draws the button that leads on from the last note: to the next lesson, or else into the sandbox.
+fn onward_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    if page.embed.is_some() {
+        return Html::default();
+    }
+    if let Some(next) = CoursePosition::of(run) {
+        return next_lesson(next, dispatch, Some("next leads"));
+    }
+    if page.is_sandbox() || page.teaching.presents {
+        return Html::default();
+    }
+    let enter = press(dispatch, Action::Screen(ScreenAction::Enter(Screen::Build)));
+    let onclick = first_click(enter.reform(focusing_stage));
+    html! { <button type="button" class="next leads" {onclick}>{ t!("Continue in the sandbox") }</button> }
+}
+
 /// Draws the main button, which leads to the next step, to the next lesson, or back from an experiment.
 fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if let Some(button) = quiz::continue_button(page, dispatch) {
@@ -192,8 +208,7 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         return back;
     }
     if ends(page, run) {
-        let next = CoursePosition::of(run).filter(|_| page.embed.is_none());
-        return html! { { for next.map(|next| next_lesson(next, dispatch, Some("next leads"))) } };
+        return onward_button(page, run, dispatch);
     }
     let onclick = press(dispatch, Action::Lesson(LessonAction::Next));
     html! {

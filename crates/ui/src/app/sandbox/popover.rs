@@ -20,11 +20,11 @@ use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 /// The gap between the card and the selected item, and between the card and the edge of the window, in pixels.
 const GAP: f64 = 10.0;
 
-/// The areas of the selected item and of all processes, on the stage.
+/// The areas of the selected item and of all processes and resting messages, on the stage.
 #[derive(Clone, PartialEq)]
 pub struct Anchor {
     pub item: Area,
-    pub processes: Vec<Area>,
+    pub taken: Vec<Area>,
 }
 
 /// Draws the bar, if something is selected. `has_fields` says that values are typed on the stage.
@@ -121,14 +121,14 @@ fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
         f64::from(bar.offset_width()),
         f64::from(bar.offset_height()),
     );
-    let Some(Anchor { item, processes }) = anchor else {
+    let Some(Anchor { item, taken }) = anchor else {
         return Some(());
     };
     let at = least_covering(
         *item,
         (wide / 2.0, high / 2.0),
         (stage.width(), stage.height()),
-        processes,
+        taken,
     );
     let (width, height) = window_size();
     let left = within(stage.left() + at.x - wide / 2.0, GAP, width - wide - GAP);
@@ -156,12 +156,12 @@ fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
 }
 
 /// Returns the center of a box with this half width and half height: above, below or beside `item`, wherever it covers
-/// the least of the processes and stays on the stage.
+/// the least of the `taken` areas and stays on the stage.
 fn least_covering(
     item: Area,
     (w, h): (f64, f64),
     (width, height): (f64, f64),
-    processes: &[Area],
+    taken: &[Area],
 ) -> Point {
     let (across, down) = (item.w + GAP + w, item.h + GAP + h);
     let beside = [0.0, item.h, -item.h].map(|dy| [(across, dy), (-across, dy)]);
@@ -176,7 +176,7 @@ fn least_covering(
     });
     // Covering the item itself is worst.
     let cost = |area: &Area| {
-        let covered = processes.iter().map(|other| area.covers(other));
+        let covered = taken.iter().map(|other| area.covers(other));
         8.0 * area.covers(&item) + covered.sum::<f64>()
     };
     let best = areas.min_by(|one, other| cost(one).total_cmp(&cost(other)));

@@ -182,7 +182,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let crosses = (seen_as.is_none()).then(|| scene.crosses(placement, run, &rest_of));
     let anchor = anchor(page.stage.selected, figures, &motion.flights).map(|item| Anchor {
         item,
-        processes: figures.iter().copied().map(Area::around).collect(),
+        taken: taken(figures, &motion),
     });
     let held = drag.gestures(&positions);
     let listeners = Listeners {
@@ -288,6 +288,20 @@ fn motion(
         step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
         delivered: manually_delivered(page, run),
     }
+}
+
+/// Returns the areas that the selection's bar should leave in sight.
+fn taken(figures: &[(Point, Shape)], motion: &Motion) -> Vec<Area> {
+    let mut taken = Vec::from_iter(figures.iter().copied().map(Area::around));
+    if motion.is_still {
+        let resting = motion.flights.iter().map(|flight| &flight.trajectory);
+        taken.extend(
+            resting
+                .filter(|it| it.labelled)
+                .map(|it| it.label_area(it.pose.at)),
+        );
+    }
+    taken
 }
 
 /// Returns the area of the selected item.

@@ -124,6 +124,8 @@ pub fn plans(
 fn places(says: &str, (Point { x, y }, shape): (Point, Shape), frame: Frame) -> [Area; 4] {
     let half = columns(says) as f64 * CHARACTER / 2.0 + ENDS;
     let (across, down) = (shape.half_width() + half + 8.0, shape.half_height() + ABOVE);
+    // A leader wears its crown above, so below comes first for servers.
+    let down = if frame.has_ring() { -down } else { down };
     let beside = |(dx, dy): (f64, f64)| Area {
         at: Point {
             x: within(x + dx, half + 6.0, frame.width - half - 6.0),

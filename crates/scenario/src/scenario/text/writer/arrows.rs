@@ -76,7 +76,7 @@ impl Writer<'_> {
         let Pending {
             requests,
             mut replies,
-            losses,
+            mut losses,
             ..
         } = std::mem::replace(&mut self.pending, emptied);
         let arrival = |reply: &Nth| replies.iter().position(|it| Nth::of(it) == *reply);
@@ -107,6 +107,12 @@ impl Writer<'_> {
             );
         }
         self.arrows(&unanswered, Manner::WithoutReplies)?;
+        // A reply on a line of its own would read as if it had arrived.
+        let cluster = &self.rehearsal.cluster;
+        losses.splice(
+            ..0,
+            replies.extract_if(.., |it| cluster.is_cut(it.from, it.to)),
+        );
         if self.run.setup.protocol.has_log() {
             replies.sort_by_cached_key(|reply| u64::from(reply.to.0));
         }
