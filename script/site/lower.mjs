@@ -46,7 +46,9 @@ function lowerDvh(css) {
 export function lowerStyles() {
   const targets = Object.fromEntries(Object.entries(OLDEST).map(([name, version]) => [name, version << 16]));
   targets.ios_saf = targets.safari;
-  for (const filename of readdirSync(folder).filter(name => name.endsWith('.css')).sort()) {
+  for (const filename of readdirSync(folder)
+    .filter(name => name.endsWith('.css'))
+    .sort()) {
     const file = join(folder, filename);
     const code = Buffer.from(lowerDvh(lowerHas(readFileSync(file, 'utf8'))));
     const result = tool('lightningcss').transform({ filename, code, targets, minify: true });

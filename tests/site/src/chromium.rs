@@ -103,6 +103,19 @@ impl Chromium {
         self.command("Emulation.setEmulatedMedia", media).await
     }
 
+    /// Double-clicks with explicit counts. The driver would count by time, and see two single clicks on a slow machine.
+    pub async fn double_click(&self, x: f64, y: f64) -> BrowserResult<()> {
+        for count in [1, 2] {
+            for kind in ["mousePressed", "mouseReleased"] {
+                let event =
+                    json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": count });
+                self.command("Input.dispatchMouseEvent", event).await?;
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(150)).await;
+        }
+        Ok(())
+    }
+
     async fn command(&self, name: &str, params: Value) -> BrowserResult<()> {
         let done = self.session.cdp().send_raw(name, params).await;
         done.map(drop).map_err(|error| error.to_string())

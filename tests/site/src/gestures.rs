@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::engine::Engine;
 use crate::page::Page;
 use crate::stage::Point;
 
@@ -121,6 +122,12 @@ impl Page {
     /// Double-clicks at a point, slowly enough for the page to react to the first click.
     pub async fn double_click(&self, at: Point) {
         self.record_action(format!("double-clicks at {at:?}"));
+        if let Engine::Chromium(chromium) = &*self.engine {
+            return chromium
+                .double_click(at.x, at.y)
+                .await
+                .expect("the browser takes the clicks");
+        }
         let down = json!({ "type": "pointerDown", "button": 0 });
         let pause = json!({ "type": "pause", "duration": 150 });
         let actions = vec![

@@ -138,10 +138,15 @@ fn position(page: &Page) -> Option<CoursePosition> {
     CoursePosition::after(&page.lesson()?.id)
 }
 
-fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
+fn resume(page: &Page, dispatch: &Dispatch, class: Option<&'static str>) -> Html {
+    let label = if position(page).is_some() {
+        t!("Back to the lesson")
+    } else {
+        t!("Back to the original run")
+    };
     let onclick =
         press(dispatch, Action::Lesson(LessonAction::Resume)).reform(focusing(".walk .next"));
-    html! { <button type="button" {class} {onclick}>{ t!("Back to the lesson") }</button> }
+    html! { <button type="button" {class} {onclick}>{ label }</button> }
 }
 
 /// Draws the button that returns from a model checker's counterexample to the run that was checked.
@@ -200,7 +205,7 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         return next_lesson(next, dispatch, Some("next leads"));
     }
     if is_diverted(page, run) {
-        return resume(dispatch, Some("next returns"));
+        return resume(page, dispatch, Some("next returns"));
     }
     if let Some(back) =
         to_checked_run(page, dispatch, "next leads returns").filter(|_| ends(page, run))
@@ -271,7 +276,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             if is_diverted && !is_done {
                 { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
             } else if page.is_experiment() && (page.is_sandbox() || page.checked_run().is_none()) {
-                { resume(dispatch, None) }
+                { resume(page, dispatch, None) }
             }
         </div>
     }

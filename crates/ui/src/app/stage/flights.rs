@@ -46,7 +46,8 @@ pub fn on_page(
         && matches!(page.stage.tool, Tool::Drag | Tool::Drop)
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
-    let all_wait = moment.cluster.is_in_hand() || moment.setup.network.hold;
+    let all_wait =
+        moment.cluster.is_in_hand() || moment.setup.network.hold && moment.cluster.network().hold;
     // The cluster's own records of the messages, also sorted by id, so that one pass finds them all. Skip them if they
     // are not needed.
     let mut envelopes = moment

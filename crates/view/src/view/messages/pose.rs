@@ -2,8 +2,8 @@
 //!
 //! A message never leaves its *link*, the line from its sender to its receiver. It slides along that line just far
 //! enough to clear the processes and the other messages. Every message first gets a *marker*: a small symbol without
-//! text. Then, as far as there is room, one copy of each broadcast gets a label. The other copies get labels too if all
-//! of them fit. The `w` and `h` of an [`Area`] are half sizes.
+//! text. Then, as far as there is room, one copy of each broadcast gets a label. The other copies get labels too if
+//! there is room near where they really are. The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Way, length, within};
@@ -45,6 +45,8 @@ pub const SIGN: f64 = 8.0;
 const INITIAL_SHARE: f64 = 0.4;
 /// The number of positions tried on a link.
 const STEPS: i32 = 32;
+/// How many of them a message slides for a label that another copy already shows.
+const REPEAT_REACH: i32 = STEPS / 4;
 /// The preferred position is at least this fraction of the link away from both ends.
 const END_MARGIN: f64 = 0.08;
 /// The least clearance around a message, in pixels.
@@ -95,8 +97,14 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
             group.iter().any(|&index| layout.make_room(index));
         }
     }
-    for index in 0..messages.len() {
-        layout.place(index, true);
+    for (index, message) in messages.iter().enumerate() {
+        // A message that has just been sent has no position to be true to.
+        let reach = if message.share > 0.0 {
+            REPEAT_REACH
+        } else {
+            STEPS
+        };
+        layout.place_within(index, true, reach);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,
@@ -138,6 +146,11 @@ impl Layout<'_> {
     /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where
     /// it covers the least.
     fn place(&mut self, index: usize, labelled: bool) -> bool {
+        self.place_within(index, labelled, STEPS)
+    }
+
+    /// Like [`Self::place`], but tries at most `reach` positions in each direction.
+    fn place_within(&mut self, index: usize, labelled: bool, reach: i32) -> bool {
         let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
         let home = if message.share > 0.0 {
@@ -146,7 +159,7 @@ impl Layout<'_> {
             INITIAL_SHARE
         };
         let mut best: Option<(f64, Area)> = None;
-        for step in 0..=2 * STEPS {
+        for step in 0..=2 * reach {
             // Search outward from the preferred position: 0, 1, -1, 2, -2, …
             let offset = if step % 2 == 1 { step + 1 } else { -step } / 2;
             let share = home + f64::from(offset) / f64::from(STEPS);
@@ -242,6 +255,30 @@ pub(crate) fn arrowhead_base((w, h): (f64, f64), (dx, dy): (f64, f64)) -> (f64, 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_copy_does_not_slide_far_for_a_repeated_label() {
+        let message = |x| Resting {
+            way: Way {
+                start: Point { x, y: 0.0 },
+                end: Point { x, y: 160.0 },
+            },
+            half: (50.0, 13.0),
+            alike: 0,
+            held: false,
+            share: 0.8,
+        };
+        let poses = poses(
+            &[100.0, 130.0, 160.0, 190.0].map(message),
+            &[],
+            (400.0, 400.0),
+        );
+        assert!(poses.iter().any(|pose| pose.below == 0));
+        assert!(
+            poses.iter().all(|pose| (pose.at.y - 128.0).abs() <= 40.0),
+            "{poses:?}"
+        );
+    }
 
     #[test]
     fn labels_leave_room_for_an_arrowhead_between_them() {
