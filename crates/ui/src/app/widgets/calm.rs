@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::app::browser::throttle::use_throttled;
 use crate::app::state::{CalmRevision, Dispatch, Mode, Page};
-use crate::view::flights::CROWD;
 
 /// How long a part beside the picture may lag behind it without the reader noticing, in milliseconds.
 const MAX_LAG: f64 = 100.0;
@@ -50,8 +49,7 @@ struct ThrottledProps {
 
 #[component]
 fn Throttled(ThrottledProps { page, draw }: &ThrottledProps) -> Html {
-    let is_crowded = page.run().cluster().count_under_way() > CROWD;
-    let lag = if is_crowded {
+    let lag = if page.is_crowded() {
         MAX_LAG_IN_CROWD
     } else {
         MAX_LAG

@@ -11,7 +11,7 @@ use crate::base::{Ballot, ProcessId, mark, t};
 use crate::history::Run;
 use crate::protocol::{Invariant, Kind, LeaseTerms};
 use crate::scenario::Scenario;
-use crate::simulation::{Cluster, Command, Fact, Millis, Names, Selector};
+use crate::simulation::{Cluster, Command, Fact, Millis, Names, Process, Selector};
 use crate::view::log_status::leader;
 use crate::view::server::{Role, Status};
 use paxos_sim::clients::{History, Linearizability};
@@ -213,24 +213,18 @@ fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     })
 }
 
-fn crashed_member(cluster: &Cluster) -> Option<ProcessId> {
-    let mut processes = cluster.processes();
-    let is_member = |id| cluster.roles(id).acceptor && !cluster.is_removed(id);
-    Some(processes.find(|&(id, its)| !its.up && is_member(id))?.0)
+fn members(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, &Process)> {
+    let processes = cluster.processes();
+    processes.filter(|&(id, _)| cluster.roles(id).acceptor && !cluster.is_removed(id))
 }
 
 /// Returns a member other than the leader, preferably one that has lost its disk or is down.
 fn replaceable(run: &mut Run, leader: ProcessId) -> Option<ProcessId> {
     let cluster = run.cluster();
-    let members = cluster.processes().filter(|(id, _)| {
-        let is_member = cluster.roles(*id).acceptor && !cluster.is_removed(*id);
-        is_member && *id != leader && cluster.check_addition(Some(*id)).is_ok()
-    });
-    Some(
-        members
-            .min_by_key(|(_, its)| (!its.has_lost_state(), its.up))?
-            .0,
-    )
+    let others = members(cluster)
+        .filter(|&(id, _)| id != leader && cluster.check_addition(Some(id)).is_ok());
+    let (id, _) = others.min_by_key(|(_, its)| (!its.has_lost_state(), its.up))?;
+    Some(id)
 }
 
 /// Finds a script under which the scenario's leaseholder answers a stale read. `lease` is the lease's duration in
@@ -334,7 +328,7 @@ impl Page {
             return Err(t!("no server can be replaced; set a window in Settings"));
         }
         // A crashed server stays down while it is replaced, unless the others cannot elect a leader.
-        let down = crashed_member(self.run().cluster());
+        let down = members(self.run().cluster()).find_map(|(id, its)| (!its.up).then_some(id));
         let otherwise = t!("no leader can replace a server now");
         let server = self
             .attempt(replaceable, down, otherwise)

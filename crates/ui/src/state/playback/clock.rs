@@ -3,7 +3,6 @@
 //! A *note* is a text attached to a moment of a run. The *pace* is the number of virtual milliseconds that pass per
 //! real millisecond, at speed 1.
 
-use crate::history::Run;
 use crate::view::flights::CROWD;
 
 use crate::state::{Action, Build, Editing, LessonAction, Mode, Page, SideBySide, TimeAction};
@@ -77,7 +76,7 @@ impl Page {
         let [left, right] = side_by_side
             .pages
             .each_ref()
-            .map(|page| self.batch(&page.run(), side_by_side.pace));
+            .map(|page| page.batch(side_by_side.pace * self.time.speed));
         let stop = side_by_side
             .pause
             .unwrap_or(side_by_side.comparison.end.0 as f64);
@@ -85,13 +84,15 @@ impl Page {
         (frame.is_none() || side_by_side.instant.get() >= due).then_some(DUE)
     }
 
-    /// Returns the virtual milliseconds for which an event waits, so that it is shown together with later ones.
-    fn batch(&self, run: &Run, pace: f64) -> f64 {
-        if run.cluster().count_under_way() > CROWD {
-            BATCH * pace * self.time.speed
-        } else {
-            0.0
-        }
+    /// Returns whether so many messages are in flight that the reader follows no single one.
+    pub fn is_crowded(&self) -> bool {
+        self.run().cluster().count_under_way() > CROWD
+    }
+
+    /// Returns the virtual milliseconds for which an event waits, so that it is shown together with later ones. `rate`
+    /// is the virtual milliseconds per real one.
+    fn batch(&self, rate: f64) -> f64 {
+        if self.is_crowded() { BATCH * rate } else { 0.0 }
     }
 
     /// Handles the tick of a timer, which ends a wait or moves the displayed time straight to the next event.
@@ -148,7 +149,7 @@ impl Page {
                 let instant = shown + passed * self.time.pace.get() * self.time.speed;
                 let instant = instant.min(caption);
                 self.time.instant.set(instant);
-                let batch = self.batch(run, self.time.pace.get());
+                let batch = self.batch(self.time.pace.get() * self.time.speed);
                 (instant >= (due + batch).min(note).min(caption)).then_some(DUE)
             }
         }
