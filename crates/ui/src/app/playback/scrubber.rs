@@ -10,8 +10,10 @@ use super::painter::Painter;
 use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 
-/// The most marks of one kind that fit side by side on a phone's slider.
-const MAX_MARKS_ACROSS: u64 = 24;
+/// The most marks that fit side by side on the slider.
+const MAX_MARKS_ACROSS: u64 = 40;
+/// The same on a phone, whose sandbox has a short slider.
+const MAX_MARKS_ON_PHONE: u64 = 11;
 /// The slider snaps to a mark from this fraction of its length away.
 const SNAPS_ACROSS: u64 = 80;
 
@@ -43,8 +45,10 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         .iter()
         .filter(|(_, at)| *at <= now || !page.is_quiz_on())
         .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
-    let marks = Mark::spaced(marks.copied(), Millis((end.0 - start) / MAX_MARKS_ACROSS));
+    let marks = Vec::from_iter(marks.copied());
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
+    let marks = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ACROSS);
+    let on_phone = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ON_PHONE);
     let oninput = send_typed(dispatch, move |time| {
         // Just before a mark, the slider seems to be on it, but its event has not happened yet.
         let time: u64 = time.parse().ok()?;
@@ -65,16 +69,8 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             Mark::Choice => ("choice", "◆"),
             Mark::Conflict => ("clash", "◆"),
         };
+        let class = classes!(class, (!on_phone.contains(&(mark, at))).then_some("tight"));
         html! { <text {class} x={x(at)} y="10">{ sign }</text> }
-    };
-    // A note's dot gives way to the sign of what happens there.
-    let is_covered = |&(mark, at): &(Mark, Millis)| {
-        let is_near =
-            |other: Millis| other.0.abs_diff(at.0) <= (end.0 - start) / MAX_MARKS_ACROSS / 2;
-        mark == Mark::Note
-            && marks
-                .iter()
-                .any(|&(kind, other)| kind != mark && is_near(other))
     };
     let branch = run.branch();
     let says = t!(
@@ -87,7 +83,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <svg aria-hidden="true">
                 if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="23" y2="23" /> }
                 if page.is_sandbox() && page.tells_possible() { { bands(&forecast, played, end, &share) } }
-                { for marks.iter().filter(|it| !is_covered(it)).map(mark) }
+                { for marks.iter().map(mark) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
                 title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />

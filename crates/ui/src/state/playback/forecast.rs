@@ -33,15 +33,15 @@ const MAX_BAND_CHARS: usize = 12;
 /// retry timeouts after it if that is longer.
 const STALL: u64 = 2_000;
 
-/// What a mark on the scrubber stands for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a mark on the scrubber stands for, least important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
 pub enum Mark {
     /// A note of a lesson or narration.
     Note,
-    /// A crash, a partition, a slow clock or a dropped message.
-    Fault,
     /// A restart, or the end of a partition.
     Repair,
+    /// A crash, a partition, a slow clock or a dropped message.
+    Fault,
     /// A value is chosen.
     Choice,
     /// A second value is chosen.
@@ -49,12 +49,19 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// Leaves out each mark that would overlap the previous one of its kind. Notes are stops, so they all stay.
-    pub fn spaced(marks: impl Iterator<Item = (Self, Millis)>, gap: Millis) -> Vec<(Self, Millis)> {
+    /// Leaves out each mark that would overlap a more important one, or the previous one of its kind. Notes' dots are
+    /// small enough to stand side by side.
+    pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<(Self, Millis)> {
         let mut shown: Vec<(Self, Millis)> = Vec::new();
-        for (mark, at) in marks {
-            let previous = shown.iter().rfind(|(kind, _)| *kind == mark);
-            if mark == Self::Note || previous.is_none_or(|&(_, before)| at.since(before) >= gap) {
+        for &(mark, at) in marks {
+            let is_near = |other: Millis| other.0.abs_diff(at.0) < gap;
+            let is_covered = marks
+                .iter()
+                .any(|&(kind, other)| kind > mark && is_near(other));
+            let is_repeat = shown
+                .iter()
+                .any(|&(kind, other)| kind == mark && is_near(other));
+            if !is_covered && (mark == Self::Note || !is_repeat) {
                 shown.push((mark, at));
             }
         }
@@ -296,15 +303,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mark_stands_for_the_later_ones_of_its_kind_that_it_would_touch() {
+    fn a_mark_stands_for_the_later_or_lesser_ones_that_it_would_touch() {
         let marks = [
             (Mark::Fault, 0),
-            (Mark::Choice, 4),
+            (Mark::Repair, 4),
             (Mark::Fault, 9),
             (Mark::Fault, 10),
+            (Mark::Note, 25),
+            (Mark::Choice, 30),
+            (Mark::Note, 40),
+            (Mark::Note, 41),
         ];
         let marks = marks.map(|(mark, at)| (mark, Millis(at)));
-        let shown = Mark::spaced(marks.into_iter(), Millis(10));
-        assert_eq!(shown, [marks[0], marks[1], marks[3]]);
+        assert_eq!(
+            Mark::spaced(&marks, 10),
+            [0, 3, 5, 6, 7].map(|index| marks[index])
+        );
     }
 }
