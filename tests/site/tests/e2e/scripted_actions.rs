@@ -100,3 +100,21 @@ fn editing_the_cluster_removes_the_scripted_proposal() {
         wait_for_pending(&page, &[REMOVE_HELLO]).await;
     });
 }
+
+#[test]
+fn a_scripted_drop_has_a_label_beside_that_of_the_partition() {
+    browser_test(async |page| {
+        let scenario = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]},
+            {"id": "A", "roles": ["acceptor"]}, {"id": "B", "roles": ["acceptor"]}], "script": [
+            {"at": 5, "do": "drop", "message": {"kind": "prepare", "from": "P", "to": "A", "nth": 1}},
+            {"at": 9, "do": "partition", "groups": [["P", "A"], ["B"]]}]}"#;
+        page.open("").await;
+        crate::trace_validation::paste(page, scenario).await;
+        let labels =
+            "return [...document.querySelectorAll('.plan')].map(e => e.textContent.split(' ')[0])";
+        page.wait_until("both faults have a label", async |page| {
+            page.eval::<Vec<String>>(labels).await == ["drop", "partition"]
+        })
+        .await;
+    });
+}

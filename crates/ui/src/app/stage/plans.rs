@@ -9,7 +9,7 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, button_unless, press};
 use crate::base::{ProcessId, t};
 use crate::history::Run;
-use crate::simulation::{Command, Millis, Setup};
+use crate::simulation::{Command, Millis, Selector, Setup};
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
@@ -41,8 +41,9 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// Returns a label for the next command of each process and of the network, if it fits without covering a process or
-/// an area in `written`. A lesson has no labels, because its captions say what comes next.
+/// Returns a label for the next command of each process and of the network, and for each sender's next dropped message,
+/// if it fits without covering a process or an area in `written`. A lesson has no labels, because its captions
+/// say what comes next.
 pub fn plans(
     page: &Page,
     run: &Run,
@@ -64,24 +65,28 @@ pub fn plans(
         let process = command.process();
         // A command without an `entry` is triggered by an event count. It cannot be canceled on its own, so it gets no
         // label and appears only in the list.
-        if entry.is_none() || process.is_none() && !(labels_network && cuts_links(command)) {
+        if entry.is_none() || process.is_none() && !(labels_network && loses_messages(command)) {
             continue;
         }
         // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
         // about to replace the script's value.
-        if known.contains(&process) || process.is_some_and(|id| !page.draft(id).is_empty()) {
+        let beside = process.or(sender_of_dropped(command));
+        if known.contains(&(process, beside))
+            || process.is_some_and(|id| !page.draft(id).is_empty())
+        {
             continue;
         }
-        known.push(process);
-        let Some(figure @ (Point { y, .. }, _)) = labeled_figure(process, figures, frame) else {
+        known.push((process, beside));
+        let Some(figure @ (Point { y, .. }, _)) = labeled_figure(beside, figures, frame) else {
             continue;
         };
         let action = look.names.doing(command);
         let says = match process {
             // In manual delivery, a click executes the command instead of canceling it.
             _ if is_manual => t!("let it {action}"),
-            _ if frame.compact() => format!("{action} ×"),
             // The label may stand between two cards.
+            Some(id) if frame.compact() => format!("{}: {action} ×", look.names.name(id)),
+            None if frame.compact() => format!("{action} ×"),
             Some(id) => t!(
                 "{name} will {action} at {time} ms ×",
                 name = look.names.name(id),
@@ -137,8 +142,20 @@ fn places(says: &str, (Point { x, y }, shape): (Point, Shape), frame: Frame) -> 
     [(0.0, -down), (0.0, down), (across, 0.0), (-across, 0.0)].map(beside)
 }
 
-fn cuts_links(command: &Command) -> bool {
-    matches!(command, Command::Partition { .. } | Command::Cut { .. })
+fn loses_messages(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Partition { .. } | Command::Cut { .. } | Command::Drop { .. }
+    )
+}
+
+fn sender_of_dropped(command: &Command) -> Option<ProcessId> {
+    match command {
+        Command::Drop {
+            message: Selector::Nth(nth),
+        } => Some(nth.from),
+        _ => None,
+    }
 }
 
 /// Returns the figure above or below which a label stands. That of the network runs along the stage's left edge.
