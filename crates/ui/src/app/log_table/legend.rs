@@ -15,8 +15,8 @@ pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
     if (page.profile().legend)(&page.scenario().setup).is_empty() {
         return Html::default();
     }
-    let entry = |&(symbol, means): &(Symbol, &'static str)| {
-        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ markup(&symbol.draw()) }</svg>{ translate(means) }</li> }
+    let entry = |&(sign, means): &(Symbol, &'static str)| {
+        html! { <li>{ symbol(sign) }{ translate(means) }</li> }
     };
     html! {
         <div class="legend">
@@ -24,6 +24,11 @@ pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
             { table_switch(page, dispatch, place) }
         </div>
     }
+}
+
+/// Draws one of the legend's symbols.
+pub fn symbol(symbol: Symbol) -> Html {
+    html! { <svg viewBox="0 0 18 14" aria-hidden="true">{ markup(&symbol.draw()) }</svg> }
 }
 
 /// Draws the button that turns to a table behind the stage.

@@ -3,11 +3,14 @@
 use yew::prelude::*;
 
 use crate::app::built_in::lessons::library::{log_article, paxos_article};
+use crate::app::log_table::legend::symbol;
 use crate::app::rich_text::th;
 use crate::app::widgets::icon::icon;
 use crate::base::t;
 use crate::protocol::ProtocolName;
 use crate::simulation::Roles;
+use crate::view::profile::Symbol;
+use crate::view::style::Outline;
 
 /// Explains the roles and messages of a protocol.
 pub fn explanation(protocol: ProtocolName) -> Html {
@@ -18,8 +21,8 @@ pub fn explanation(protocol: ProtocolName) -> Html {
     }
 }
 
-fn message(kind: &'static str, word: &'static str, means: &'static str) -> Html {
-    html! { <><dt><span class={classes!("pill", "hue-0", kind)}>{ word }</span></dt><dd>{ means }</dd></> }
+fn message(outline: Outline, is_filled: bool, word: &'static str, means: &'static str) -> Html {
+    html! { <><dt>{ symbol(Symbol::Message(outline, is_filled)) }{ word }</dt><dd>{ means }</dd></> }
 }
 
 fn term(word: &'static str, means: &'static str) -> Html {
@@ -47,11 +50,11 @@ fn single_decree() -> Html {
             </dl>
             <h3>{ t!("Messages") }</h3>
             <dl>
-                { message("prepare", "Prepare(n)", t!("Phase 1 request: will you promise to ignore every ballot below n?")) }
-                { message("promise", "Promise(n)", t!("Phase 1 reply: yes, and here is my last vote.")) }
-                { message("accept", "Accept(n, v)", t!("Phase 2 request: will you vote for v? The value v comes from the highest vote reported in phase 1. If no vote was reported, it is the proposer’s own value.")) }
-                { message("accepted", "Accepted(n, v)", t!("Phase 2 reply: I voted for v.")) }
-                { message("nack", "Nack(n, m)", t!("No: I have promised a higher ballot, m.")) }
+                { message(Outline::Round, false, "Prepare(n)", t!("Phase 1 request: will you promise to ignore every ballot below n?")) }
+                { message(Outline::Round, true, "Promise(n)", t!("Phase 1 reply: yes, and here is my last vote.")) }
+                { message(Outline::Square, false, "Accept(n, v)", t!("Phase 2 request: will you vote for v? The value v comes from the highest vote reported in phase 1. If no vote was reported, it is the proposer’s own value.")) }
+                { message(Outline::Square, true, "Accepted(n, v)", t!("Phase 2 reply: I voted for v.")) }
+                { message(Outline::Pointed, false, "Nack(n, m)", t!("No: I have promised a higher ballot, m.")) }
             </dl>
             <p>{ t!("Round markers are phase 1 and square markers are phase 2. Hollow markers are requests and filled markers are replies. The color is the ballot’s, and the arrowhead points to the receiver.") }</p>
         </>
@@ -87,10 +90,10 @@ fn multi_paxos() -> Html {
             </dl>
             <h3>{ t!("Messages") }</h3>
             <dl>
-                { message("prepare", "Prepare(n)", t!("A candidate asks for promises in all slots that it has not learned.")) }
-                { message("promise", "Promise(n)", t!("Yes, and here are my votes in those slots.")) }
-                { message("accept", "Accept(n, s, c)", t!("The leader asks for votes for command c in slot s.")) }
-                { message("accepted", "Accepted(n, s, c)", t!("I voted for c in slot s.")) }
+                { message(Outline::Round, false, "Prepare(n)", t!("A candidate asks for promises in all slots that it has not learned.")) }
+                { message(Outline::Round, true, "Promise(n)", t!("Yes, and here are my votes in those slots.")) }
+                { message(Outline::Square, false, "Accept(n, s, c)", t!("The leader asks for votes for command c in slot s.")) }
+                { message(Outline::Square, true, "Accepted(n, s, c)", t!("I voted for c in slot s.")) }
                 { term("Heartbeat", t!("The leader is alive: restart your election timer. With leases, a Grant answers it.")) }
                 { term("Request, Reply", t!("A client’s command, and its result.")) }
                 { term("Ask, Tell", t!("A server fetches the slots that it missed.")) }
