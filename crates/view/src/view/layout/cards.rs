@@ -126,6 +126,8 @@ const LABEL_GAP: (f64, f64) = (130.0, 56.0);
 const GAP_SHARES: [f64; 5] = [1.0, 0.85, 0.67, 0.4, 0.0];
 /// The size of the sandbox's stage on which cards have their natural size.
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
+/// The widest that the default positions spread on it, so that a wide canvas keeps the cluster together.
+const MAX_SPAN: f64 = 920.0;
 /// On a canvas narrower than this, all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
 /// The height of the caption below a learner.
@@ -337,6 +339,7 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
         ),
         false => {
             let need = within(width / 8.2, 74.0, 116.0) * scale;
+            let need = need.max((width - MAX_SPAN * scale) / 2.0);
             (
                 margin(need, 0.09, width),
                 margin(within(height / 8.0, 24.0, 66.0 * scale), 0.115, height),
@@ -401,9 +404,8 @@ fn best_fitting(
             _ => true,
         };
         // In a ring, the gaps are diagonal and hold more than their width says, so larger text is worth a part of them.
-        let is_magnified = is_ring && form == Form::Compact && scale > 1.0;
-        let needed = if is_magnified {
-            gap_share.min(GAP_SHARES[1])
+        let needed = if is_ring && form == Form::Compact {
+            gap_share.min(GAP_SHARES[2])
         } else {
             gap_share
         };

@@ -240,17 +240,25 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
     ];
     // On an upright stage the members form a row, and most messages pass above it.
     if frame.upright() {
-        let middle = members.iter().map(|(at, _)| at.x).sum::<f64>() / members.len() as f64;
-        ends = [ends[1], ends[0]].map(|end| end.map(|(_, y)| (middle, y)));
+        // Their mean may be at a process that is not a member, so take the member nearest to it.
+        let across = || members.iter().map(|(at, _)| at.x);
+        let mean = across().sum::<f64>() / members.len() as f64;
+        let middle = across().min_by(|a, b| (a - mean).abs().total_cmp(&(b - mean).abs()));
+        ends = [ends[1], ends[0]].map(|end| middle.zip(end.map(|(_, y)| y)));
     }
     let (width, height) = (frame.width, frame.height);
     let shifted = move |shifts: &'static [f64]| {
         let at_end = move |(x, y)| shifts.iter().map(move |aside| (x + aside * half, y));
         ends.into_iter().flatten().flat_map(at_end)
     };
-    let beside = members.iter().map(move |(at, shape)| {
-        let reach = shape.half_width() + LABEL_GAP + half;
-        (at.x + reach, at.y - shape.half_height() + HALF_HEIGHT)
+    let beside = [1.0, -1.0].into_iter().flat_map(move |side| {
+        members.iter().map(move |(at, shape)| {
+            let reach = shape.half_width() + LABEL_GAP + half;
+            (
+                at.x + side * reach,
+                at.y - shape.half_height() + HALF_HEIGHT,
+            )
+        })
     });
     let near = shifted(&[0.0, 0.4, -0.4, 0.8, -0.8]).chain(beside);
     near.chain(shifted(&[1.6, -1.6, 2.6, -2.6]))
