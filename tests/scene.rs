@@ -19,6 +19,7 @@ use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::Point;
 use paxos_playground::view::scene::{Extent, Focus, Item, Layer, Layout, Scene, Stage};
 
+mod routes;
 mod signs;
 
 fn run_until(id: &str, until: u64) -> Run {

@@ -137,6 +137,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     let scene = stage.borrow_mut().scene(&moment, placement, focus);
     let is_still = !shown.is_playing.get() || prefers_reduced_motion();
     let flights = scene.flights(&moment, placement, MAX_DRAWN_MESSAGES, is_still);
+    let routes = scene::message::routes(&moment, placement, &flights);
     let is_crowded = flights.len() > CROWD;
     let flights = flights.into_iter().map(|trajectory| Flight {
         appearance: Appearance::of(&trajectory, trajectory.labelled || !is_crowded),
@@ -146,6 +147,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     });
     let motion = Motion {
         flights: flights.collect(),
+        routes,
         instant: shown.instant.clone(),
         is_still,
         ..Motion::default()

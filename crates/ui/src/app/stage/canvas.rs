@@ -11,6 +11,7 @@ use crate::app::widgets::drawing::{markup, shared};
 use crate::simulation::MessageId;
 use crate::view::area::Area;
 use crate::view::description::Placement;
+use crate::view::element::Element;
 use crate::view::flights::CROWD;
 use crate::view::frame::Frame;
 use crate::view::geometry::px;
@@ -32,6 +33,8 @@ pub struct Listeners {
 pub struct Motion {
     /// The messages in flight.
     pub flights: Vec<Flight>,
+    /// The links on which they travel.
+    pub routes: Element,
     /// The area of each retry timer's text, and its due time.
     pub retries: Vec<(Area, f64)>,
     /// The virtual time on screen. It is shared with the clock, which may tick between a rendering and its effect.
@@ -76,7 +79,9 @@ pub fn use_layers(
     let (gestures, point) = (listeners.processes, |on| flights::point(painter, on));
     let layers = html! {
         <>
-            { for [Layer::Boundary, Layer::Links, Layer::Quorums, Layer::Threads].map(group) }
+            { for [Layer::Boundary, Layer::Links].map(group) }
+            { markup(&motion.routes) }
+            { for [Layer::Quorums, Layer::Threads].map(group) }
             <g class={Layer::Processes.class()}
                 onpointerdown={gestures.down} onpointermove={gestures.pointer_move}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}

@@ -281,6 +281,7 @@ fn motion(
         rests.keep(run.cluster().now(), &mut flights);
     }
     Motion {
+        routes: scene::message::routes(moment, placement, &flights),
         flights: flights::on_page(page, moment, flights),
         retries,
         instant: page.time.instant.clone(),

@@ -10,7 +10,7 @@ use crate::simulation::Envelope;
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::{Element, ORIGIN, class_if};
-use crate::view::flights::layout::{Flight, HALF_HEIGHT, half};
+use crate::view::flights::layout::{CROWD, Flight, HALF_HEIGHT, half};
 use crate::view::geometry::{Shape, Way, px};
 use crate::view::hues::CLASSES;
 use crate::view::pose::{SIGN, arrowhead_base, direction};
@@ -174,4 +174,30 @@ pub fn recalled<P: Described>(
                 .placed(at, 1.0)
                 .with(appearance.draw(way)),
         )
+}
+
+/// Draws the links on which these messages travel, in their colors. A link is drawn once, and only if it works. A crowd
+/// would color every link, so it gets none.
+#[doc(hidden)]
+pub fn routes<P: Described>(
+    moment: &Moment<P>,
+    placement: Placement,
+    flights: &[Flight<Style>],
+) -> Element {
+    let (mut paths, mut drawn) = (CLASSES.map(|_| String::new()), Vec::new());
+    let flights = if flights.len() > CROWD { &[] } else { flights };
+    for Flight { envelope, .. } in flights {
+        let (from, to) = (envelope.from, envelope.to);
+        let link = [from.min(to), from.max(to)];
+        let is_in_use = !envelope.is_own() && !envelope.message.is_quiet;
+        if !is_in_use || moment.cluster.is_cut(from, to) || drawn.contains(&link) {
+            continue;
+        }
+        drawn.push(link);
+        let [from, to] = link.map(|id| placement.figures[usize::from(id.0)]);
+        let Way { start, end } = Way::between(from, to, 0.0);
+        paths[envelope.message.hue] += &format!("M{start}L{end}");
+    }
+    let path = |(class, data): (&str, String)| Element::path(&[class], &data);
+    Element::new("g", &["routes"]).with_all(CLASSES.into_iter().zip(paths).map(path))
 }

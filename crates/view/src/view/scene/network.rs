@@ -22,9 +22,6 @@ const MAX_CLICKABLE_LINKS: usize = 80;
 /// would keep a browser busy for a minute.
 const MAX_LINKS: usize = 5_000;
 
-/// The most clients whose links are drawn during a partition.
-const MAX_LINKED_CLIENTS: usize = 4;
-
 /// Returns whether a cluster has so many links that only some are drawn.
 pub fn has_too_many_links(setup: &Setup) -> bool {
     // Count by combination of roles, of which there are few, instead of by pair of processes.
@@ -96,18 +93,13 @@ impl Network {
         &self,
         setup: &Setup,
         is_cut: &dyn Fn(ProcessId, ProcessId) -> bool,
-        split: &Split,
     ) -> Vec<(ProcessId, ProcessId)> {
         let roles = |id: ProcessId| setup.spec(id).roles;
         let many = has_too_many_links(setup);
-        // Every client has a link to every server, and drawing all of those would hide the cluster. They are drawn only
-        // during a partition, to show which side each client is on.
-        let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
-        let shows_clients = split.sides.len() > 1 && clients <= MAX_LINKED_CLIENTS;
-        // Normally all links are drawn except the clients'. For clients' links, or if there are too many links, draw
-        // only those of the inspected process, or else the selected and the cut ones.
+        // Every client has a link to every server, and drawing all of those would hide the cluster. Of those, and if
+        // there are too many links, draw only the inspected process's, or else the selected and the cut ones.
         let is_drawn = |from, to| match self.inspected {
-            _ if !many && (shows_clients || !roles(from).client && !roles(to).client) => true,
+            _ if !many && !roles(from).client && !roles(to).client => true,
             Some(id) if many || roles(id).client => id == from || id == to,
             _ => self.link == Some((from, to)) || is_cut(from, to) || is_cut(to, from),
         };
@@ -133,7 +125,7 @@ impl Network {
         is_cut: &dyn Fn(ProcessId, ProcessId) -> bool,
         split: &Split,
     ) -> Element {
-        let pairs = self.pairs(setup, is_cut, split);
+        let pairs = self.pairs(setup, is_cut);
         let figure = |id: ProcessId| self.figures[usize::from(id.0)];
         let (mut whole, mut severed, mut bars) = (String::new(), String::new(), String::new());
         let mut targets = Element::default().page_only();
