@@ -161,8 +161,30 @@ fn step(
             text,
             about,
         },
-        in_correct_paxos: differ.map(|(_, expected)| says(correct, expected)),
+        in_correct_paxos: differ.map(|(done, expected)| {
+            let done = Names::new(&scenario.setup, cluster).fact(&done.fact);
+            let expected = Names::new(&scenario.setup, correct).fact(&expected.fact);
+            with_references(scenario, &without_shared_sentence(expected, &done)) + "."
+        }),
     })
+}
+
+/// Removes the first sentence of a phrase if `other` starts with it too.
+fn without_shared_sentence(mut phrase: Phrase, other: &Phrase) -> Phrase {
+    for (index, pair) in phrase.0.iter().zip(&other.0).enumerate() {
+        if let (Token::Words(words), Token::Words(others)) = pair
+            && let Some((end, next)) = words.split_once(". ")
+            && others.starts_with(end)
+        {
+            let next = Token::Words(next.to_owned().into());
+            phrase.0.splice(..=index, [next]);
+            break;
+        }
+        if pair.0 != pair.1 {
+            break;
+        }
+    }
+    phrase
 }
 
 /// Formats a sentence as the text of a note, with references such as `{P}` in place of process names.
@@ -240,6 +262,8 @@ mod tests {
             assert_eq!(whys.len(), 1, "{described:#?}");
             let (_, by) = whys[0].split_once(WHY).unwrap();
             assert!(by.contains(in_correct_paxos), "{by}");
+            let (first, _) = whys[0].split_once(". ").unwrap();
+            assert!(!by.contains(first), "{by}");
         }
     }
 }
