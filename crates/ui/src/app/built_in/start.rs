@@ -152,6 +152,7 @@ pub fn open(wanted: &Wanted) -> Page {
     }
     restore_panels(&mut page);
     tab_session::restore_drafts(&mut page);
+    tab_session::restore_checked_run(&mut page);
     tab_session::finish_opening();
     // If `www/start` has opened the front page before the WebAssembly loaded, stay on it.
     if is_open() {

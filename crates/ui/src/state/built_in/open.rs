@@ -319,6 +319,13 @@ impl Page {
         run
     }
 
+    /// Records that the shown run is a counterexample to the run with this number, if there is one.
+    pub fn set_checked_run(&mut self, number: usize) {
+        let session = self.session.borrow();
+        let checked = session.runs().get(number.wrapping_sub(1));
+        self.tools.checked = checked.map(|checked| (session.run().id(), checked.id()));
+    }
+
     /// Tells the author of a scenario which of its notes and settings have no effect, and why.
     fn report_ignored_parts(&mut self) {
         let run_notes = self.run().story().clone();

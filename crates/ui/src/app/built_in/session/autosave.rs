@@ -36,6 +36,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
             tab_session::save_drafts(&latest.borrow());
+            tab_session::save_checked_run(&latest.borrow());
             // A pending timer means that there are unsaved changes.
             let has_changed = waiting.borrow_mut().take().is_some();
             if has_failed() {

@@ -8,7 +8,7 @@ use crate::history::Session;
 use super::storage::{last_fingerprint, recognize_session};
 use crate::app::browser::dom::{get, is_framed, number, root};
 use crate::app::browser::storage::tab_storage;
-use crate::app::state::Page;
+use crate::app::state::{Page, Runs};
 
 /// The storage key of the tab's session.
 const KEY: &str = "paxos-tab-session";
@@ -16,6 +16,8 @@ const KEY: &str = "paxos-tab-session";
 const OWN: &str = "paxos-tab-saved";
 /// The storage key of the values that are typed but not proposed.
 const DRAFTS: &str = "paxos-tab-drafts";
+/// The storage key of the number of the run whose counterexample is shown.
+const CHECKED: &str = "paxos-tab-checked";
 /// The storage key that is set from a navigation until its page has opened.
 const OPENING: &str = "paxos-tab-opening";
 /// The value of `performance.navigation.type` after a reload.
@@ -50,6 +52,24 @@ pub fn take() -> Option<Session> {
         recognize_session(&storage.get_item(OWN).ok().flatten().unwrap_or_default());
     }
     Session::restore(&saved).ok()
+}
+
+/// Saves which run was checked, if the page shows its counterexample.
+pub fn save_checked_run(page: &Page) {
+    let checked = page
+        .checked_run()
+        .and_then(|id| page.session.borrow().number_of(id));
+    let _ = storage().map(|it| it.set_item(CHECKED, &checked.unwrap_or(0).to_string()));
+}
+
+/// Links a counterexample to the run that was checked again, after a reload.
+pub fn restore_checked_run(page: &mut Page) {
+    let saved = storage().and_then(|storage| storage.get_item(CHECKED).ok()?);
+    if is_reload()
+        && let Some(Ok(number)) = saved.map(|it| it.parse())
+    {
+        page.set_checked_run(number);
+    }
 }
 
 /// Returns whether this page is the reload of one that had opened. If that had failed, its URL still has to be opened.
