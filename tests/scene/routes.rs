@@ -5,7 +5,7 @@ use paxos_playground::view::scene::message::routes;
 
 use super::*;
 
-/// Returns the number of links in each color that has any.
+/// Returns the number of links for each color and kind of message.
 fn colored_links(run: &Run) -> Vec<usize> {
     let (layout, scene) = laid_out(run, (900.0, 600.0));
     let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
@@ -13,8 +13,7 @@ fn colored_links(run: &Run) -> Vec<usize> {
     let flights = scene.flights(&moment, placement, usize::MAX, false);
     let drawn = routes(&moment, placement, &flights);
     let links = |path: &Element| attribute(path, "d").unwrap().matches('M').count();
-    let counts = drawn.children.iter().map(links);
-    counts.filter(|&count| count > 0).collect()
+    drawn.children.iter().map(links).collect()
 }
 
 #[test]

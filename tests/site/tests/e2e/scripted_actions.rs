@@ -109,7 +109,7 @@ fn a_scripted_drop_has_a_label_beside_that_of_the_partition() {
             {"at": 5, "do": "drop", "message": {"kind": "prepare", "from": "P", "to": "A", "nth": 1}},
             {"at": 9, "do": "partition", "groups": [["P", "A"], ["B"]]}]}"#;
         page.open("").await;
-        crate::trace_validation::paste(page, scenario).await;
+        crate::trace_validation::paste(&page, scenario).await;
         let labels =
             "return [...document.querySelectorAll('.plan')].map(e => e.textContent.split(' ')[0])";
         page.wait_until("both faults have a label", async |page| {

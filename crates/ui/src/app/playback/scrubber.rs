@@ -69,7 +69,10 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             Mark::Choice => ("choice", "◆"),
             Mark::Conflict => ("clash", "◆"),
         };
-        let class = classes!(class, (!on_phone.contains(&(mark, at))).then_some("tight"));
+        let class = classes!(
+            class,
+            (!on_phone.contains(&(mark, at))).then_some("overlaps")
+        );
         html! { <text {class} x={x(at)} y="10">{ sign }</text> }
     };
     let branch = run.branch();

@@ -85,7 +85,7 @@ pub fn plans(
             // In manual delivery, a click executes the command instead of canceling it.
             _ if is_manual => t!("let it {action}"),
             // The label may stand between two cards.
-            Some(id) if frame.compact() => format!("{}: {action} ×", look.names.name(id)),
+            Some(id) if frame.compact() => t!("{name} will {action} ×", name = look.names.name(id)),
             None if frame.compact() => format!("{action} ×"),
             Some(id) => t!(
                 "{name} will {action} at {time} ms ×",

@@ -184,20 +184,26 @@ pub fn routes<P: Described>(
     placement: Placement,
     flights: &[Flight<Style>],
 ) -> Element {
-    let (mut paths, mut drawn) = (CLASSES.map(|_| String::new()), Vec::new());
     let flights = if flights.len() > CROWD { &[] } else { flights };
+    let (mut paths, mut drawn) = (Vec::<([&str; 2], String)>::new(), Vec::new());
     for Flight { envelope, .. } in flights {
-        let (from, to) = (envelope.from, envelope.to);
+        let (from, to, style) = (envelope.from, envelope.to, envelope.message);
         let link = [from.min(to), from.max(to)];
-        let is_in_use = !envelope.is_own() && !envelope.message.is_quiet;
+        let is_in_use = !envelope.is_own() && !style.is_quiet;
         if !is_in_use || moment.cluster.is_cut(from, to) || drawn.contains(&link) {
             continue;
         }
         drawn.push(link);
         let [from, to] = link.map(|id| placement.figures[usize::from(id.0)]);
         let Way { start, end } = Way::between(from, to, 0.0);
-        paths[envelope.message.hue] += &format!("M{start}L{end}");
+        let (classes, line) = ([CLASSES[style.hue], style.kind], format!("M{start}L{end}"));
+        match paths.iter_mut().find(|(known, _)| *known == classes) {
+            Some((_, data)) => *data += &line,
+            None => paths.push((classes, line)),
+        }
     }
-    let path = |(class, data): (&str, String)| Element::path(&[class], &data);
-    Element::new("g", &["routes"]).with_all(CLASSES.into_iter().zip(paths).map(path))
+    let paths = paths
+        .iter()
+        .map(|(classes, data)| Element::path(classes, data));
+    Element::new("g", &["routes"]).with_all(paths)
 }
