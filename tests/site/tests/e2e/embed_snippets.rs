@@ -142,7 +142,15 @@ fn iframe_snippet_works_without_scripts() {
 fn scenario_too_large_for_a_link_is_inlined() {
     browser_test(async |page| {
         page.open("?speed=50").await;
-        page.propose("P", &"</script>".repeat(1_200)).await;
+        // Links are compressed, so the value needs parts that do not repeat.
+        let part = |index: u64| {
+            format!(
+                "</script>{:x}",
+                index.pow(3).wrapping_mul(0x9e37_79b9_7f4a_7c15)
+            )
+        };
+        let value: String = (0..800).map(part).collect();
+        page.propose("P", &value).await;
         page.open_embed_dialog().await;
         let text = snippet(&page).await;
         assert_eq!(text.matches("</script>").count(), 2, "{text}");
@@ -166,7 +174,7 @@ fn scenario_too_large_for_a_link_is_inlined() {
         .await;
         page.visit(&blog.url()).await;
         let state = call(&page, "seek(1000)").await;
-        assert_eq!(state["learned"], "</script>".repeat(1_200));
+        assert_eq!(state["learned"], value);
 
         // The element's own fallback has no link either.
         let script = "const element = document.querySelector('paxos-playground');
