@@ -211,3 +211,18 @@ fn in_a_column_and_on_a_phone_the_table_takes_turns_with_a_stage_that_never_move
         }
     });
 }
+
+#[test]
+fn on_a_phone_a_notice_covers_neither_the_caption_nor_its_buttons() {
+    browser_test(async |page| {
+        page.set_viewport(390, 844).await;
+        page.open_in_sandbox("?scenario=hello").await;
+        page.step().await;
+        page.show_tab("Rules").await;
+        page.eval::<()>("document.querySelector('.sheet .switch input').click(); return null")
+            .await;
+        let below = "document.querySelector('.notice')?.getBoundingClientRect().top
+            >= document.querySelector('.outcome').getBoundingClientRect().bottom";
+        wait_for_js(&page, "the notice is below the status", below).await;
+    });
+}
