@@ -3,7 +3,7 @@
 
 use paxos_scenario::scenario::BUILT_IN;
 use paxos_sim::simulation::{Command, Millis};
-use paxos_ui::state::{Action, ClusterAction, Mark, OpenAction, TimeAction};
+use paxos_ui::state::{Action, ClusterAction, Experiment, Mark, OpenAction, TimeAction};
 
 use crate::user::User;
 
@@ -75,4 +75,12 @@ fn a_stalled_run_does_not_stretch_the_slider() {
         "{:?}",
         user.page.forecast()
     );
+}
+
+#[test]
+fn a_stale_read_has_a_mark() {
+    let mut user = User::open("scenario=live-cluster");
+    user.edit(ClusterAction::Experiment(Experiment::StaleRead));
+    let read_at = user.run().scenario().script.last().map(|(at, _)| at.0);
+    assert_eq!(times(&user, Mark::Conflict), [read_at.unwrap()]);
 }

@@ -226,3 +226,21 @@ fn on_a_phone_a_notice_covers_neither_the_caption_nor_its_buttons() {
         wait_for_js(&page, "the notice is below the status", below).await;
     });
 }
+
+#[test]
+fn on_a_low_phone_no_countdown_stands_in_the_path_of_messages() {
+    browser_test(async |page| {
+        page.set_viewport(360, 640).await;
+        page.open_in_sandbox("?scenario=hello").await;
+        page.click_button("Add proposer").await;
+        page.step().await;
+        let is_clear = "document.querySelector('[data-flight]') && [...document.querySelectorAll('.timers text')]
+            .every(e => e.getBoundingClientRect().top < document.querySelector('[data-process=P]').getBoundingClientRect().top)";
+        wait_for_js(
+            &page,
+            "messages fly, and no countdown is below P",
+            &format!("!!({is_clear})"),
+        )
+        .await;
+    });
+}

@@ -87,6 +87,9 @@ pub(super) fn timers(
         return Vec::new();
     }
     let mut taken = scene.taken(placement);
+    // On an upright stage, the other side is in the path of messages.
+    let is_path_busy = frame.upright() && cluster.count_under_way() > 0;
+    let usable = if is_path_busy { 2 } else { 3 };
     let timer = |(id, process): (ProcessId, &Process)| {
         let due = process.retries_at()?;
         let (at, shape) = figures[usize::from(id.0)];
@@ -108,7 +111,7 @@ pub(super) fn timers(
             (h..frame.height - h).contains(&area.at.y)
                 && taken.iter().all(|other| area.covers(other) == 0.0)
         };
-        let free = places.into_iter().filter(is_free);
+        let free = places.into_iter().take(usable).filter(is_free);
         let area = free.min_by_key(|area| scene.is_on_wall(area))?;
         taken.push(area);
         Some((area, due.0 as f64))

@@ -12,6 +12,7 @@ use paxos_scenario::possible::{self, Possible};
 use crate::Active;
 use crate::base::t;
 use crate::history::{BranchId, Position, Run, RunId};
+use crate::protocol::Invariant;
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
 use crate::state::edition::has_tools;
@@ -40,11 +41,11 @@ pub enum Mark {
     Note,
     /// A restart, or the end of a partition.
     Repair,
-    /// A crash, a partition, a slow clock or a dropped message.
-    Fault,
     /// A value is chosen.
     Choice,
-    /// A second value is chosen.
+    /// A crash, a partition, a slow clock or a dropped message.
+    Fault,
+    /// A second value is chosen, or a read is stale.
     Conflict,
 }
 
@@ -284,6 +285,9 @@ fn mark(fact: &Fact) -> Option<Mark> {
             before: Some(before),
             ..
         } if before.value != vote.value => Some(Mark::Conflict),
+        Fact::Violated {
+            invariant: Invariant::FreshReads,
+        } => Some(Mark::Conflict),
         Fact::Chosen { .. } => Some(Mark::Choice),
         Fact::Crashed { .. }
         | Fact::Cut { .. }
@@ -306,7 +310,7 @@ mod tests {
     fn a_mark_stands_for_the_later_or_lesser_ones_that_it_would_touch() {
         let marks = [
             (Mark::Fault, 0),
-            (Mark::Repair, 4),
+            (Mark::Choice, 4),
             (Mark::Fault, 9),
             (Mark::Fault, 10),
             (Mark::Note, 25),
