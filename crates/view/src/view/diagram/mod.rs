@@ -432,16 +432,12 @@ pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
 /// lane.
 pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
-    let share = match stroke.fate {
-        // The line of a lost or held message covers 60% of the distance. If the distance is a multiple of five lanes,
-        // it would end exactly on a third process's lane, as if that were the receiver, so it stops a little earlier.
-        Fate::Lost | Fate::Held if from != to && (to - from) % 5.0 == 0.0 => {
-            0.6 - 0.35 / (to - from).abs()
-        }
-        Fate::Lost | Fate::Held => 0.6,
-        Fate::Open | Fate::Arrived => 1.0,
+    let short = match stroke.fate {
+        // The nearest lane must be the receiver's, however many lanes the line crosses.
+        Fate::Lost | Fate::Held if from != to => 0.4 * (to - from).signum(),
+        _ => 0.0,
     };
-    (stroke.end as f64, from + (to - from) * share)
+    (stroke.end as f64, to - short)
 }
 
 /// Returns the smallest round interval between ticks that is at least `least` milliseconds.

@@ -102,16 +102,16 @@ impl Space {
     /// Reserves the best position for a label of this width beside a mark. Any number of lines may pass behind the
     /// label. It follows the mark if it can, because before it, it would tell of an event that has not happened yet.
     pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
-        [1.0, -1.0].into_iter().find_map(|right| {
-            let places = [-1.0, 1.0, 0.0].map(|down| {
-                let (x, y) = (
-                    at.x + right * (width / 2.0 + 11.0),
-                    at.y + down * LINE_OFFSET,
-                );
-                OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
-            });
-            self.best(&places, None)
-        })
+        let place = |right: f64, y| {
+            let x = at.x + right * (width / 2.0 + 11.0);
+            OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
+        };
+        let near = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
+        // Before the mark are the messages that led to it. The label avoids them along the mark's vertical line.
+        let below = (2..12).map(|down| at.y + f64::from(down) * 2.0 * LINE_OFFSET);
+        let before = Vec::from_iter(near.into_iter().chain(below).map(|y| place(-1.0, y)));
+        self.best(&near.map(|y| place(1.0, y)), None)
+            .or_else(|| self.best(&before, None))
     }
 
     /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own

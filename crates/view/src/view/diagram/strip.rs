@@ -60,6 +60,8 @@ pub struct Strip<'a, P: Described> {
     /// The marks in the strip, each with its event.
     pub marks: Vec<(Mark, &'a Fact<P>)>,
     order: &'a Lanes,
+    /// The crashes and restarts of processes, also outside the strip.
+    outages: Vec<Mark>,
 }
 
 impl<'a, P: Described> Strip<'a, P> {
@@ -71,12 +73,19 @@ impl<'a, P: Described> Strip<'a, P> {
         strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
         marks: &mut dyn Iterator<Item = (Mark, &'a Fact<P>)>,
     ) -> Self {
+        let mut outages = Vec::new();
+        let marks = marks.inspect(|&(mark, _)| {
+            if mark.process.is_some() && matches!(mark.sign, Sign::Crash | Sign::Restart) {
+                outages.push(mark);
+            }
+        });
         Self {
             order,
             names: names.shortened(MAX_VALUE_LENGTH),
             scale,
             strokes: strokes.filter(|it| is_in(it, &scale)).collect(),
             marks: marks.filter(|(it, _)| scale.shows(it.at as f64)).collect(),
+            outages,
         }
     }
 
@@ -144,9 +153,22 @@ impl<'a, P: Described> Strip<'a, P> {
             .with_all(Some(sign).filter(|_| !mark.is_of_network()))
     }
 
-    /// Draws all marks.
+    /// Draws all marks, and a dotted line along each lane while its process is down.
     pub fn marks(&self) -> Element {
-        Element::default().with_all(self.marks.iter().map(|(mark, _)| self.mark(mark)))
+        let (scale, mut data) = (self.scale, String::new());
+        for (index, crash) in self.outages.iter().enumerate() {
+            let mut later = self.outages[index + 1..].iter();
+            let restart = later.find(|mark| mark.process == crash.process);
+            let start = self.point(crash);
+            let from = start.x.max(scale.left);
+            let to = restart.map_or(scale.right, |mark| self.point(mark).x.min(scale.right));
+            if crash.sign == Sign::Crash && from < to {
+                data += &format!("M{} {}H{}", px(from), px(start.y), px(to));
+            }
+        }
+        Element::default()
+            .with(Element::path(&["moment", "crash"], &data))
+            .with_all(self.marks.iter().map(|(mark, _)| self.mark(mark)))
     }
 
     /// Draws the arrowheads of the messages that end in the strip.
@@ -192,11 +214,20 @@ impl<'a, P: Described> Strip<'a, P> {
         let is_required = |stroke: &Stroke<P::Message>| self.style(stroke).reports_vote;
         let scale = &self.scale;
         let placed = place_labels(strokes, scale, &texts, &is_required, &mut space, is_all);
-        let draw = |(stroke, place, says)| {
+        let mut drawn = Vec::new();
+        for (stroke, place, says) in placed {
             let [hue, kind] = classes::<P>(self.names.setup(), stroke);
-            label(&["says", hue, kind], place, says)
-        };
-        (placed.into_iter().map(draw).collect(), outcomes)
+            // A horizontal label may cross other lines, so a dot shows its own.
+            if !is_all && place.along.y == 0.0 {
+                let line = self.line(stroke);
+                let side = (line.at(0.5).x - place.center.x).signum();
+                let x = place.center.x + side * place.half.0;
+                let at = line.nearest_to(Point { x, ..place.center });
+                drawn.push(Element::circle(&["says", hue], at, 4.0));
+            }
+            drawn.push(label(&["says", hue, kind], place, says));
+        }
+        (drawn, outcomes)
     }
 
     /// Returns the CSS class and the text of a mark's label, if it has one.

@@ -353,7 +353,7 @@ fn labels_do_not_overlap_and_are_next_to_their_lines() {
 }
 
 #[test]
-fn a_partition_and_its_end_are_marked_and_no_cross_is_on_a_lane() {
+fn a_partition_and_its_end_are_marked_and_each_cross_is_just_before_its_receiver() {
     let diagram = diagram("minority-partition");
     let network = diagram
         .all_marks()
@@ -364,9 +364,52 @@ fn a_partition_and_its_end_are_marked_and_no_cross_is_on_a_lane() {
         [Sign::Crash, Sign::Restart]
     );
     let lost = diagram.strokes().iter().filter(|it| it.fate == Fate::Lost);
-    let offsets = Vec::from_iter(lost.map(|it| (end_of(it).1.fract() - 0.5).abs()));
+    let offsets = Vec::from_iter(lost.map(|it| (end_of(it).1 - lane(it.to)).abs()));
     assert!(
-        offsets.len() > 5 && offsets.iter().all(|it| *it > 0.15),
+        offsets.len() > 5 && offsets.iter().all(|it| (0.15..0.5).contains(it)),
         "{offsets:?}"
     );
+}
+
+#[test]
+fn a_lane_is_dotted_while_its_process_is_down_even_if_the_crash_is_out_of_view() {
+    let scenario = built_in("hello").unwrap();
+    let (cluster, order) = (
+        scenario.cluster().unwrap(),
+        lanes::Lanes::of(&scenario.setup),
+    );
+    let scale = TimeScale {
+        left: 0.0,
+        right: 100.0,
+        start: 100.0,
+        across: 1.0,
+        top: 0.0,
+        down: 10.0,
+    };
+    let fact = Fact::Healed { link: None };
+    let mut marks = [
+        (10, 1, Sign::Crash),
+        (20, 2, Sign::Crash),
+        (30, 2, Sign::Restart),
+        (140, 1, Sign::Restart),
+        (170, 3, Sign::Crash),
+    ]
+    .into_iter()
+    .map(|(at, id, sign)| {
+        let process = Some(ProcessId(id));
+        (
+            Mark {
+                at,
+                process,
+                sign,
+                event: 0,
+            },
+            &fact,
+        )
+    });
+    let names = Names::new(&scenario.setup, &cluster);
+    let strip = strip::Strip::new(names, &order, scale, &mut [].into_iter(), &mut marks);
+    let drawn = strip.marks();
+    let dotted = ("d", "M0 15H40M70 35H100".to_owned());
+    assert!(drawn.children[0].attributes.contains(&dotted), "{drawn:?}");
 }
