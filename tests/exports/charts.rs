@@ -264,7 +264,7 @@ fn merging_hides_neither_a_late_report_nor_acting_too_early() {
         :     *     *     |     |     |  World is chosen: A and B voted [5]
         :     |     |     <-----o     |  Accept(1.Q, World)
         :     o - - - - - - - - > - - >  Accepted(1.Q, World)
-        :     |     |     |     |     +  L learns World
+        :     |     |     |     |     +  L sees World chosen too
         :     |     o - - o - - > - - >  Accepted(1.Q, World)
         x lost
         A process has learned a value that is not chosen

@@ -21,10 +21,8 @@ pub fn gist(names: &Names, id: ProcessId, step: &Step) -> Option<Gist> {
         Step::Acceptor(A::NotPromised { ballot, .. } | A::HasVoted { ballot, .. }) => {
             Gist::Rejects(ballot, None)
         }
-        Step::Learner(LearnerStep::Learned { vote, .. }) => learns(names, id, vote, Tone::Plain),
-        Step::Learner(LearnerStep::Contradicted { vote, .. }) => {
-            learns(names, id, vote, Tone::Violation)
-        }
+        Step::Learner(LearnerStep::Learned { vote, .. }) => learns(names, id, vote),
+        Step::Learner(LearnerStep::Contradicted { vote, .. }) => contradicts(names, id, vote),
         _ => return None,
     })
 }
@@ -66,13 +64,19 @@ pub fn first_vote_gist(names: &Names, id: ProcessId, step: &naive::Step) -> Opti
         naive::Step::VotedBefore { value, suggested } if value != suggested => {
             Gist::Rejects(ballot, None)
         }
-        naive::Step::Learned { value, .. } => learns(names, id, vote(value), Tone::Plain),
-        naive::Step::Contradicted { value, .. } => learns(names, id, vote(value), Tone::Violation),
+        naive::Step::Learned { value, .. } => learns(names, id, vote(value)),
+        naive::Step::Contradicted { value, .. } => contradicts(names, id, vote(value)),
         _ => return None,
     })
 }
 
-fn learns(names: &Names, id: ProcessId, vote: Vote, tone: Tone) -> Gist {
+fn learns(names: &Names, id: ProcessId, vote: Vote) -> Gist {
     let (name, value) = (names.name(id), names.value_text(vote.value));
-    Gist::Says(t!("{name} learns {value}"), tone)
+    Gist::Says(t!("{name} learns {value}"), Tone::Plain)
+}
+
+/// A learner keeps the value that it learned first.
+fn contradicts(names: &Names, id: ProcessId, vote: Vote) -> Gist {
+    let (name, value) = (names.name(id), names.value_text(vote.value));
+    Gist::Says(t!("{name} sees {value} chosen too"), Tone::Violation)
 }
