@@ -25,6 +25,8 @@ pub(crate) const SIGN_RADIUS: f64 = 8.0;
 pub(crate) const SIGN_WIDTH: f64 = 14.0;
 /// The gap between a process and a label, which clears the rings and the signs.
 const LABEL_GAP: f64 = 11.0;
+/// The sideways shifts that keep a label at its process, as fractions of half its width.
+const NEAR_SHIFTS: [f64; 5] = [0.0, 0.4, -0.4, 0.8, -0.8];
 /// The height in pixels of the captions below an acceptor that has no card.
 pub const CAPTIONS: f64 = 30.0;
 /// The font size of a label.
@@ -212,8 +214,23 @@ impl Tag {
         frame: Frame,
         taken: &[Area],
     ) -> Option<Self> {
-        let mut tried = places(members, self.area.w, frame).map(|at| self.clone().at(at));
-        tried.find(|tag| taken.iter().all(|other| tag.area.covers(other) == 0.0))
+        let tried = || places(members, self.area.w, frame).map(|at| self.clone().at(at));
+        let is_free = |area: Area, other: &Area| area.covers(other) == 0.0;
+        // A label that nearly touches another process would seem to be about that one.
+        let is_clear = |tag: &Self| {
+            taken.iter().all(|other| {
+                let is_foreign = members.iter().all(|&it| is_free(Area::around(it), other));
+                is_free(
+                    tag.area.grown(if is_foreign { LABEL_GAP } else { 0.0 }),
+                    other,
+                )
+            })
+        };
+        let near = NEAR_SHIFTS.len() * 2 + members.len() * 2;
+        tried()
+            .take(near)
+            .find(is_clear)
+            .or_else(|| tried().find(|tag| taken.iter().all(|other| is_free(tag.area, other))))
     }
 
     pub(crate) fn at(mut self, at: Point) -> Self {
@@ -260,7 +277,7 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
             )
         })
     });
-    let near = shifted(&[0.0, 0.4, -0.4, 0.8, -0.8]).chain(beside);
+    let near = shifted(&NEAR_SHIFTS).chain(beside);
     near.chain(shifted(&[1.6, -1.6, 2.6, -2.6]))
         .map(move |(x, y)| Point {
             x: within(x, half + RING, width - half - RING),
