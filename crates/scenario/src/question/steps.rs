@@ -127,27 +127,21 @@ fn step(
     };
     about.insert(0, Subject::Process(name(process)));
 
-    let says = |cluster: &Cluster, event: &Event| {
-        let names = Names::new(&scenario.setup, cluster);
-        with_references(scenario, &names.fact(&event.fact)) + "."
-    };
+    let names = Names::new(&scenario.setup, cluster);
+    let says = |event: &Event| with_references(scenario, &names.fact(&event.fact)) + ".";
     // Take the same step with all rules intact. Any difference is due to a broken rule.
     let mut correct_events = Vec::new();
     correct.step(&mut correct_events);
-    let both = events
-        .iter()
-        .filter(is_step)
-        .zip(correct_events.iter().filter(is_step));
-    let differ = both
-        .into_iter()
-        .find(|(done, expected)| done.fact != expected.fact);
-    let mut text = says(cluster, step);
+    let expected = correct_events.iter().filter(is_step);
+    let mut both = events.iter().filter(is_step).zip(expected);
+    let differ = both.find(|(done, expected)| done.fact != expected.fact);
+    let mut text = says(step);
     // The difference may be in a later event of the step: a proposer that completes its quorum also picks its value.
     if let Some((done, _)) = differ.filter(|(done, _)| done.fact != step.fact) {
-        text += &format!(" {}", says(cluster, done));
+        text += &format!(" {}", says(done));
     }
     if !missed.is_empty() {
-        let acceptors = Names::new(&scenario.setup, cluster).list(&missed);
+        let acceptors = names.list(&missed);
         text += &format!(
             " The network loses what it sends to {}.",
             with_references(scenario, &acceptors)
@@ -162,9 +156,9 @@ fn step(
             about,
         },
         in_correct_paxos: differ.map(|(done, expected)| {
-            let done = Names::new(&scenario.setup, cluster).fact(&done.fact);
             let expected = Names::new(&scenario.setup, correct).fact(&expected.fact);
-            with_references(scenario, &without_shared_sentence(expected, &done)) + "."
+            let expected = without_shared_sentence(expected, &names.fact(&done.fact));
+            with_references(scenario, &expected) + "."
         }),
     })
 }
