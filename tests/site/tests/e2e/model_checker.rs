@@ -192,17 +192,15 @@ fn the_verdict_is_still_there_after_its_counterexample() {
 fn a_reloaded_counterexample_still_leads_back_to_the_checked_run() {
     browser_test(async |page| {
         open_check(&page, "?scenario=quorums-that-do-not-meet").await;
-        let title = page.title().await;
         page.click_button("Check").await;
         wait_for_check(&page, "violated").await;
         page.click_button("Play it").await;
         page.button("Skip to the end").await;
         page.reload().await;
         page.click_button("Back to your cluster").await;
-        page.wait_until("the checked run is shown", async |page| {
-            page.title().await == title
-        })
-        .await;
+        let is_shown =
+            "document.querySelector('.opens-scenarios')?.innerText.includes('do not intersect')";
+        wait_for_js(&page, "the checked run is shown", is_shown).await;
     });
 }
 
