@@ -17,9 +17,7 @@ use crate::view::area::Area;
 use crate::view::letters::bold_width;
 
 /// Half the width, in pixels, from which a value field has room for its button beside it.
-const ROOM_FOR_LABEL: f64 = 58.0;
-/// The same in a narrow window, whose fields have a larger font.
-const NARROW_ROOM_FOR_LABEL: f64 = 68.0;
+const ROOM_FOR_LABEL: f64 = 66.0;
 /// The same for a button that has only an icon.
 const ROOM_FOR_ICON: f64 = 44.0;
 /// The width that the button needs beside a name.
@@ -151,13 +149,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         focus_stage();
         Some(Action::Cluster(ClusterAction::ProposeAlone(proposer)))
     });
-    let (width, _) = window_size();
-    let room_for_label = if width <= ONE_COLUMN {
-        NARROW_ROOM_FOR_LABEL
-    } else {
-        ROOM_FOR_LABEL
-    };
-    let button_place = if props.area.w >= room_for_label {
+    let button_place = if props.area.w >= ROOM_FOR_LABEL {
         "button-beside"
     } else if props.has_free_title
         && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE

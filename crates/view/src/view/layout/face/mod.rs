@@ -22,3 +22,35 @@ pub use self::{card::card, label::label_width};
 #[allow(deprecated)]
 pub use crate::compat::{below, face};
 pub use parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::{Ballot, Token, phrase};
+    use crate::simulation::{ProcessSpec, Roles};
+    use crate::view::cards::{Cards, ExtraRows, Form};
+    use crate::view::node::{Field, Node};
+
+    #[test]
+    fn a_vote_for_a_default_value_takes_one_line_of_a_compact_card() {
+        let cards = Cards {
+            form: Form::Compact,
+            scale: 1.0,
+        };
+        let spec = ProcessSpec {
+            name: "A".into(),
+            roles: Roles::ACCEPTOR,
+        };
+        for value in ["Hello", "World"] {
+            let ballot = Token::Ballot(Ballot::NONE, "1.Q".into());
+            let vote = phrase![Token::Value(value.into()), " ", ballot];
+            let node = Node {
+                fields: vec![Field::new("voted", Some((Tint::Nobody, vec![vote])))],
+                ..Node::default()
+            };
+            let face = card(&cards, ExtraRows::NONE, &spec, &node);
+            let texts = Vec::from_iter(face.texts.iter().map(|text| text.says.to_string()));
+            assert_eq!(texts, ["A", "voted", &format!("{value} 1.Q")]);
+        }
+    }
+}
