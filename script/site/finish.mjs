@@ -6,6 +6,7 @@ import { join } from 'node:path';
 
 import { renderArticles } from './articles.mjs';
 import { folder } from './folder.mjs';
+import { shortenImports } from './imports.mjs';
 import { compileCatalogs } from './locales.mjs';
 import { lowerStyles } from './lower.mjs';
 import { buildNodePackage } from './node.mjs';
@@ -21,6 +22,7 @@ const ASSETS = {
 };
 
 for (const [name, source] of Object.entries(ASSETS)) copyFileSync(join(MODULES, source), join(folder, name));
+shortenImports();
 const tags = compileCatalogs();
 const { entry, app } = await buildScripts(tags, lowerStyles());
 
