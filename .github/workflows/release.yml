@@ -13,7 +13,7 @@ permissions:
 
 env:
   # The version that the lints, size budgets and benchmarks were last checked with. A newer Clippy could fail a release.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 defaults:
   run:

@@ -14,7 +14,7 @@ concurrency:
 
 env:
   # A newer Rust has new warnings. script/setup/versions names the same version.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 jobs:
   test:

@@ -4,13 +4,13 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 
 import { MOMENTS } from './moments.mjs';
 import { SCREENS, Visit } from './visit.mjs';
 
-const TARGET = fileURLToPath(new URL('../../target', import.meta.url));
+const TARGET = join(import.meta.dirname, '../../target');
 const OUTPUT = join(TARGET, 'gallery');
 const STYLE = `html { width: fit-content }
   body { margin: 16px; background: #888; font: 16px sans-serif; display: flex; flex-wrap: wrap; gap: 24px }

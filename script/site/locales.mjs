@@ -14,7 +14,7 @@ export function compileCatalogs() {
   const output = join(folder, 'locales');
   // The site's build sets these for WebAssembly, but this tool runs natively.
   const { CARGO_ENCODED_RUSTFLAGS: _flags, RUSTC_WORKSPACE_WRAPPER: _wrapper, ...env } = process.env;
-  const cargo = 'source script/env && native cargo run --quiet --locked -p paxos-locales -- compile "$0"';
+  const cargo = 'source script/env && cargo run --quiet --locked -p paxos-locales -- compile "$0"';
   execFileSync('bash', ['-c', cargo, output], { stdio: 'inherit', env });
   return [...new Set(readdirSync(output).map(name => name.split('.')[0]))].sort();
 }
@@ -46,11 +46,11 @@ export function labelsIn(/** @type {string} */ tag) {
 /** Returns a language's name in that language. */
 export const languageName = (/** @type {string} */ tag) => new Intl.DisplayNames(tag, { type: 'language' }).of(tag);
 
-/** Returns `ltr` or `rtl`. Node.js 20 has a property for this, and later versions a method. */
+/** Returns `ltr` or `rtl`. */
 export function directionOf(/** @type {string} */ tag) {
   /** @type {any} */
   const locale = new Intl.Locale(tag);
-  return /** @type {string} */ ((locale.getTextInfo?.() ?? locale.textInfo).direction);
+  return /** @type {string} */ (locale.getTextInfo().direction);
 }
 
 /** Returns the source of an object that has a function for each tag, which returns the expression `value`. */

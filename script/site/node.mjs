@@ -18,7 +18,7 @@ function build(source, output, options) {
     entryPoints: [join(folder, source)],
     outfile: join(folder, output),
     platform: 'node',
-    target: 'node18',
+    target: 'node26',
     logLevel: 'warning',
     allowOverwrite: true,
     ...options,

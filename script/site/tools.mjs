@@ -4,9 +4,8 @@
 import { execFileSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
-export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+export const ROOT = join(import.meta.dirname, '../..');
 
 // A plain `trunk build` has not read script/env.
 const INSTALL = 'script/bootstrap >&2 && source script/env && printf %s "$NPM_BUILD"';

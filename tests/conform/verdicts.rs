@@ -413,11 +413,7 @@ fn steps_that_would_be_misread_are_refused() {
     let line = vote("A", 1, "x").to_string();
     // `wide` is the line in UTF-16, read as UTF-8. `narrow` is the line in UTF-8, read as UTF-16.
     let wide: String = line.chars().flat_map(|letter| [letter, '\0']).collect();
-    let pairs = line
-        .as_bytes()
-        .chunks_exact(2)
-        .map(|pair| u16::from_le_bytes([pair[0], pair[1]]));
-    let narrow = String::from_utf16(&pairs.collect::<Vec<_>>()).unwrap();
+    let narrow = String::from_utf16le(&line.as_bytes()[..line.len() / 2 * 2]).unwrap();
     for (text, why) in [
         (format!("{line}\n{wide}\n"), "the encoding changes"),
         (format!("{line}\n{narrow}\n"), "the encoding changes"),

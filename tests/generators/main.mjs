@@ -8,7 +8,6 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { fillIn } from './runs.mjs';
 
@@ -20,7 +19,7 @@ const serveFile = require('serve-handler');
 
 /** Copies a site's source into `folder`, with the scripts in place of `%first%` and `%second%`. */
 function copySource(name, folder) {
-  fs.cpSync(fileURLToPath(new URL(name, import.meta.url)), folder, { recursive: true });
+  fs.cpSync(join(import.meta.dirname, name), folder, { recursive: true });
   fs.rmSync(join(folder, 'site.mjs'));
   for (const file of fs.readdirSync(folder, { recursive: true }).map(file => join(folder, file))) {
     if (fs.statSync(file).isFile()) fs.writeFileSync(file, fillIn(fs.readFileSync(file, 'utf8'), file));

@@ -188,7 +188,7 @@ async function main(/** @type {string[]} */ args) {
 }
 
 // A reader such as `head` may close the pipe early.
-process.stdout.on('error', error => process.exit(error.code === 'EPIPE' ? 0 : 2));
+process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => process.exit(code === 'EPIPE' ? 0 : 2));
 main(process.argv.slice(2)).catch(({ code, message }) => {
   const isUnknown = code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION';
   console.error(`paxos-playground: ${isUnknown ? `${message.split('. ')[0]}; see --help` : message}`);

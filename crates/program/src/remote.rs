@@ -172,7 +172,10 @@ impl Remote {
 
     /// Returns the batch for a request, or `None` if another batch has no answer yet.
     pub fn send(&self, request: Request) -> Option<Batch> {
-        let Request(instance, need) = Some(&request).filter(|_| !self.is_busy())?;
+        if self.is_busy() {
+            return None;
+        }
+        let Request(instance, need) = &request;
         // If the engine has another program, a fresh engine must first repeat this one's loading requests.
         let is_first = !self
             .owner

@@ -165,7 +165,7 @@ impl Nemesis {
             35..47 => {
                 // Half of all crashes are followed by an immediate restart.
                 let restarts_at_once = self.between(0, 1) == 0;
-                self.restart_next = Some(process).filter(|_| restarts_at_once);
+                self.restart_next = restarts_at_once.then_some(process);
                 let amnesia = Amnesia::NONE;
                 Command::Crash { process, amnesia }
             }

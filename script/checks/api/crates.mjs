@@ -8,7 +8,7 @@ import { join } from 'node:path';
 /** @typedef {{ crate: Json, item: Json }} Located An item with the crate whose ids it uses. */
 
 const ROOT = 'paxos_playground';
-const FORMAT = 57;
+const FORMAT = 61;
 
 /** @param {Json} item */
 export const isHidden = item => item.attrs.some((/** @type {Json} */ attr) => attr.other === '#[doc(hidden)]');
@@ -37,7 +37,7 @@ export class Workspace {
     for (const file of readdirSync(folder).filter(name => name.endsWith('.json'))) {
       const crate = JSON.parse(readFileSync(join(folder, file), 'utf8'));
       if (crate.format_version !== FORMAT) {
-        throw new Error(`${file} has format ${crate.format_version}, but must have ${FORMAT}: use Rust 1.95`);
+        throw new Error(`${file} has format ${crate.format_version}, but must have ${FORMAT}: use Rust 1.100`);
       }
       this.crates.set(crate.index[crate.root].name, crate);
       for (const [id, summary] of Object.entries(crate.paths)) {

@@ -219,7 +219,9 @@ fn repeated_delivery(program: &Program, steps: &[Traced], start: usize) -> Optio
     let is_retry = |&index: &usize| matches!(steps[index].step.cause, Cause::Proposal(..));
     let retries = Vec::from_iter((middle..steps.len()).filter(is_retry));
     let is_rare = |index: usize| {
-        let attempts = retries.windows(2).map(|it| &kinds[it[0]..it[1]]);
+        let attempts = retries
+            .array_windows()
+            .map(|&[start, end]| &kinds[start..end]);
         let without = attempts.clone().filter(|it| !it.contains(&kinds[index]));
         !program.traits.uses_timers && 2 * without.count() > attempts.count()
     };

@@ -261,7 +261,7 @@ impl Nemesis<'_> {
     /// Moves the focus to a process that has a timer or may propose, and draws a new partition. With `is_isolation`,
     /// the old focus is cut off: it is rarely picked again, and a process may crash.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
-        let isolated = Some(self.focus).filter(|_| is_isolation);
+        let isolated = is_isolation.then_some(self.focus);
         let crashes = is_isolation && self.crashes > 0 && self.random.percent(self.mix.crash);
         let comes_back = crashes && self.random.percent(COMEBACK_CHANCE);
         let left_out = isolated.filter(|_| !self.random.percent(SAME_FOCUS_CHANCE));

@@ -175,6 +175,10 @@ impl Page {
             Action::View(action) => self.reduce_view(action),
             Action::Dialog(action) => self.reduce_dialog(action),
             Action::Notice(action) => self.reduce_notice(action),
+            #[cfg_attr(
+                not(feature = "programs"),
+                expect(unreachable_code, reason = "this build has no editor")
+            )]
             Action::Code(action) => self.reduce_editor(action),
         }
     }

@@ -131,8 +131,8 @@ fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
     let ranks: Vec<u8> = fields.iter().map(rank).collect();
     let order = sorted(ranks.len(), &|one, other| ranks[one].cmp(&ranks[other]));
     let is_tied = order
-        .windows(2)
-        .any(|pair| ranks[pair[0] as usize] == ranks[pair[1] as usize]);
+        .array_windows()
+        .any(|&[one, next]| ranks[one as usize] == ranks[next as usize]);
     if is_tied { Err(UNORDERED) } else { Ok(order) }
 }
 

@@ -70,7 +70,7 @@ impl Label {
         Ok(Self {
             text: text.into(),
             round,
-            tie: Some(tie.into()).filter(|_| round.is_some() && !tie.is_empty()),
+            tie: (round.is_some() && !tie.is_empty()).then(|| tie.into()),
         })
     }
 

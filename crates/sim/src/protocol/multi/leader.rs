@@ -104,7 +104,7 @@ impl Leader {
 
     /// Uses this round for the next ballot, if it is above all that this server has used.
     pub(super) fn pick_round(&mut self, round: Round) {
-        self.picked_round = Some(round).filter(|_| self.last_round < round);
+        self.picked_round = (self.last_round < round).then_some(round);
     }
 
     /// Records that `client` needs a reply once `command` is done.

@@ -279,7 +279,7 @@ impl Proposer {
 
     /// Uses this round for the next ballot, if it is above all that the proposer has used.
     pub(super) fn pick_round(&mut self, round: Round) {
-        self.picked_round = Some(round).filter(|_| self.last_round < Some(round));
+        self.picked_round = (self.last_round < Some(round)).then_some(round);
     }
 
     /// Starts a new ballot for `own_value` (`Phase1a`), higher than any that the proposer has used or heard of. This

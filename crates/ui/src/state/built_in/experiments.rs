@@ -349,7 +349,10 @@ impl Page {
                 let members = run.cluster().membership()?.current();
                 // The first slot in which the new server is a member. It has caught up once it has executed the slot
                 // before.
-                let from = Some(members.from).filter(|_| members.quorums.is_acceptor(new))?;
+                if !members.quorums.is_acceptor(new) {
+                    return None;
+                }
+                let from = members.from;
                 has_just_executed(run, new, from - 1).then(|| {
                     t!(
                         "The change was chosen in the log: {new} caught up, and replaced {old} from slot {from} on.",

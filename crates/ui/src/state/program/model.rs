@@ -90,9 +90,11 @@ impl Editor {
         let Document {
             id, kind, answers, ..
         } = &*self.document;
-        let id = Some(id)
-            .filter(|_| *kind == Kind::Exercise)
-            .or(answers.as_ref())?;
+        let id = if *kind == Kind::Exercise {
+            id
+        } else {
+            answers.as_ref()?
+        };
         self.catalog.get(id).filter(|it| it.is_exercise())
     }
 

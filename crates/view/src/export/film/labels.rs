@@ -86,8 +86,7 @@ pub fn labels(
     times.sort_unstable();
     times.dedup();
     let mut spans = vec![Vec::<Range<u32>>::new(); messages.len()];
-    for interval in times.windows(2) {
-        let (from, until) = (interval[0], interval[1]);
+    for &[from, until] in times.array_windows() {
         let pause = around.pauses.iter().find(|it| it.contains(&from));
         let label = |(index, (candidate, trip)): (usize, &(Candidate, Trip))| {
             let is_flying = trip.start() <= from && until <= trip.end;

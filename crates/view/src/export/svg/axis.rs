@@ -223,10 +223,11 @@ impl Axis {
     /// Splits the axis into about `max_strips` strips at most, and fits each to the column.
     fn wrap(&mut self, in_flight: &[(f64, i32)], max_strips: f64) {
         let strips = breaks(in_flight, (self.width() / max_strips).min(STRIP_WIDTH));
-        let strips = Vec::from_iter(strips.windows(2).map(|ends| Stretch {
-            from: ends[0],
-            to: ends[1],
-        }));
+        let strips = Vec::from_iter(
+            strips
+                .array_windows()
+                .map(|&[from, to]| Stretch { from, to }),
+        );
         // The new start of each strip, and the factor for its lengths.
         let (mut start, mut fitted) = (0.0, Vec::new());
         for Stretch { from, to } in &strips {
@@ -256,8 +257,7 @@ impl Axis {
         // This is true at the start of the axis and right after a cut, where the time gets a tick even if it is not
         // round.
         let mut is_first = true;
-        for pair in self.places.windows(2) {
-            let ((moment, from), (next, to)) = (pair[0], pair[1]);
+        for &[(moment, from), (next, to)] in self.places.array_windows() {
             if is_first {
                 ticks.push((from, moment.at));
             }
@@ -328,7 +328,7 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     };
     // Widen the messages of a tall diagram, whose lines would otherwise be too steep.
     let by_message = MESSAGE_WIDTH * (height / MAX_WRAPPED_HEIGHT).clamp(1.0, 3.0) / median as f64;
-    let between = all.windows(2).map(|pair| pair[1].at - pair[0].at);
+    let between = all.array_windows().map(|[one, next]| next.at - one.at);
     // Count only busy time, which excludes gaps of more than twice the median delay, because labels can be placed only
     // where messages are.
     let busy: u64 = between.filter(|&time| time <= 2 * median).sum();

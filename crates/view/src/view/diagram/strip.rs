@@ -150,7 +150,7 @@ impl<'a, P: Described> Strip<'a, P> {
         let sign = Element::path(&["mark", class], data).placed(at, 1.0);
         Element::default()
             .with_all(line)
-            .with_all(Some(sign).filter(|_| !mark.is_of_network()))
+            .with_all((!mark.is_of_network()).then_some(sign))
     }
 
     /// Draws all marks, and a dotted line along each lane while its process is down.

@@ -313,9 +313,11 @@ pub(crate) fn cards_with(
 ) -> Option<(Cards, Edge)> {
     [actual, &[]].into_iter().find_map(|apart| {
         best_fitting(size, usual, scale(size, NATURAL_STAGE), &|cards, margin| {
-            Some(edge(cards, size, usual, margin))
-                .filter(|_| cards.scale >= 1.0 || apart.is_empty())
-                .filter(|&edge| fits(cards, edge, size, (apart, usual.1), 0.0))
+            if cards.scale < 1.0 && !apart.is_empty() {
+                return None;
+            }
+            let edge = edge(cards, size, usual, margin);
+            fits(cards, edge, size, (apart, usual.1), 0.0).then_some(edge)
         })
     })
 }

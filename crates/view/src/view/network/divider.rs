@@ -72,10 +72,10 @@ impl Divider {
 
     /// Returns the straight pieces of the line. A bend counts as one.
     pub(crate) fn walls(&self) -> Vec<Wall> {
-        let corners = self.parts.as_flattened().windows(2);
-        let wall = |pair: &[Point]| Wall {
-            start: swapped(pair[0], self.is_swapped),
-            end: swapped(pair[1], self.is_swapped),
+        let corners = self.parts.as_flattened().array_windows();
+        let wall = |&[start, end]: &[Point; 2]| Wall {
+            start: swapped(start, self.is_swapped),
+            end: swapped(end, self.is_swapped),
             thick: MIN_GAP,
         };
         corners.map(wall).collect()

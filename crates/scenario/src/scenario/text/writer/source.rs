@@ -156,12 +156,11 @@ impl<'a> Writer<'a> {
     pub(super) fn add_leftover(&mut self, script: &Script, typed: Vec<(usize, &str)>) {
         let (mut comments, mut returning) = (Vec::new(), Vec::new());
         // Where a line after the latest typed action belongs, if that action happens.
-        let mut place = Some(
-            self.actions
-                .first()
-                .map_or(self.lines.len(), |first| first.0),
-        )
-        .filter(|_| typed.first().is_some_and(|first| first.0 == 1));
+        let start = self
+            .actions
+            .first()
+            .map_or(self.lines.len(), |&(line, _)| line);
+        let mut place = matches!(typed.first(), Some((1, _))).then_some(start);
         let mut later = &self.actions[..];
         for (number, line) in typed
             .into_iter()

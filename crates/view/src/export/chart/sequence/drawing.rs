@@ -252,9 +252,9 @@ impl Painter<'_> {
         );
         let (top, width) = (self.sheet.y + GAP + 2.0, block.width);
         let gaps = xs
-            .windows(2)
-            .filter(|pair| pair[1] - pair[0] >= width + 2.0 * INDENT);
-        let between = gaps.map(|pair| ((pair[0] + pair[1] - width) / 2.0, Align::Center));
+            .array_windows()
+            .filter(|[left, right]| right - left >= width + 2.0 * INDENT);
+        let between = gaps.map(|[left, right]| ((left + right - width) / 2.0, Align::Center));
         let beside = [
             (last + INDENT, Align::Left),
             (first - INDENT - width, Align::Right),
