@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use hashbrown::HashSet;
-use similar::{Algorithm, DiffTag, capture_diff_slices};
+use similar::DiffTag;
+use similar::algorithms::{Capture, Compact, Replace, myers};
 
 /// If the changed parts of two versions average more lines than this, all changes are reported as one, because diffing
 /// them would take long.
@@ -85,7 +86,10 @@ pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
     if old.len() + new.len() > 2 * MAX_LINES {
         return vec![hunk(0..old.len(), 0..new.len())];
     }
-    let changes = capture_diff_slices(Algorithm::Myers, old, new).into_iter();
+    // `capture_diff_slices` would link every algorithm and its heuristics into the editor.
+    let mut changes = Compact::new(Replace::new(Capture::new()), old, new);
+    let Ok(()) = myers::diff_deadline_raw(&mut changes, old, 0..old.len(), new, 0..new.len(), None);
+    let changes = changes.into_inner().into_inner().into_ops().into_iter();
     changes
         .filter(|it| it.tag() != DiffTag::Equal)
         .map(|it| hunk(it.old_range(), it.new_range()))
