@@ -2,6 +2,7 @@
 //! `paxos-ui` for built-in Paxos, and in `paxos-ui-programs` for the JavaScript implementation `paxos.js`.
 
 use paxos_scenario::scenario::Place;
+use paxos_sim::protocol::AnyMutation;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DeliveryAction, LessonAction, NarrateAction, TeachAction,
@@ -141,6 +142,21 @@ fn in_manual_delivery_only_what_the_user_delivers_arrives() {
         command(&mut user, Command::Deliver { message });
     }
     assert_eq!(user.learned().as_deref(), Some("tea"));
+}
+
+#[test]
+fn a_change_of_rules_says_that_undo_brings_back_the_branches() {
+    let mut user = five_acceptors();
+    user.propose("P", "tea");
+    user.play();
+    user.act(Action::Time(TimeAction::Seek(Millis(10))));
+    user.crash("A");
+    let rule = AnyMutation::named("own-value-always").unwrap();
+    user.edit(ClusterAction::SetMutation(rule, true));
+    assert_eq!(user.run().branches().len(), 1);
+    assert!(user.has_notice("Undo brings back the old branches."));
+    user.undo();
+    assert_eq!(user.run().branches().len(), 2);
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn adding_an_acceptor_starts_a_new_run_with_a_larger_quorum() {
         assert_eq!((state.time, state.chosen, state.learned), (0.0, None, None));
         page.wait_until("a notice explains the new run", async |page| {
             let notices = page.notices().await.join(" ");
-            notices.contains("Acceptors are fixed within a run, so this is run 2. Run 1 is saved.")
+            notices.contains("Acceptors are fixed within a run, so this is a new run.")
         })
         .await;
         assert!(

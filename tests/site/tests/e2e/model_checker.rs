@@ -104,7 +104,7 @@ fn default_cluster_with_a_broken_rule_violates_agreement() {
             break_rules(&page, &[mutation]).await;
             let panel_text = wait_for_check(&page, "violated").await;
             assert!(
-                panel_text.contains(&format!("Violated in {steps} steps: agreement.")),
+                panel_text.contains(&format!("A run of {steps} steps violates agreement.")),
                 "{panel_text}"
             );
             let added =
@@ -160,7 +160,7 @@ fn default_property_is_the_one_that_the_scenario_expects_to_fail() {
         page.click_button("Check").await;
         let panel_text = wait_for_check(&page, "violated").await;
         assert!(
-            panel_text.contains("Violated in 10 steps: learned-implies-chosen."),
+            panel_text.contains("A run of 10 steps violates learned-implies-chosen."),
             "{panel_text}"
         );
         let why = "property: learned-implies-chosen, which the scenario expects to fail";
@@ -184,7 +184,12 @@ fn the_verdict_is_still_there_after_its_counterexample() {
         .await;
         page.click_button("Back to your cluster").await;
         page.button("Play it").await;
-        assert!(check_status(&page).await.1.contains("Violated in 12 steps"));
+        assert!(
+            check_status(&page)
+                .await
+                .1
+                .contains("A run of 12 steps violates")
+        );
     });
 }
 
@@ -211,7 +216,7 @@ fn counterexample_plays_as_an_ordinary_run() {
         page.click_button("Check").await;
         let panel_text = wait_for_check(&page, "violated").await;
         assert!(
-            panel_text.contains("Violated in 12 steps: agreement."),
+            panel_text.contains("A run of 12 steps violates agreement."),
             "{panel_text}"
         );
         page.click_button("All 12 steps").await;
@@ -323,7 +328,10 @@ fn bug_that_needs_three_ballots_is_explained_and_found() {
         );
         page.click_button("Check 3 ballots").await;
         let panel_text = wait_for_check(&page, "violated").await;
-        assert!(panel_text.contains("Violated in 17 steps"), "{panel_text}");
+        assert!(
+            panel_text.contains("A run of 17 steps violates"),
+            "{panel_text}"
+        );
     });
 }
 

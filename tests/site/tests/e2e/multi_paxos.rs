@@ -193,7 +193,7 @@ fn model_checker_finds_and_plays_a_multi_paxos_counterexample() {
         page.click_button("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
         page.wait_until("the shortest counterexample is found", async |page| {
-            let says = "Violated in 14 steps: agreement";
+            let says = "A run of 14 steps violates agreement";
             page.eval::<String>(panel).await.contains(says)
         })
         .await;

@@ -167,6 +167,7 @@ impl<P: Protocol> Names<'_, P> {
             Command::Restart { .. } => tp!("restart"),
             Command::Timeout { .. } => tp!("time out"),
             Command::Join { .. } => tp!("join"),
+            Command::Partition { .. } => tp!("partition the cluster"),
             Command::Clock { speed, .. } => tp!("run its clock at {speed}% speed"),
             _ => self.command(command),
         }

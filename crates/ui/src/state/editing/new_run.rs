@@ -100,7 +100,7 @@ impl Page {
                     .all(|(_, command)| command.message().is_none());
         }
         let why = change.as_ref().map(|change| change.why.clone());
-        let old = self.session.borrow().number();
+        let had_branches = self.run().branches().len() > 1;
         let left = self.run().id();
         // Notes that the user has not written may be untrue of the new run, so they stay with the old run.
         let own_notes = self.own_narration();
@@ -115,14 +115,15 @@ impl Page {
         if let Some(Change { why, because, .. }) =
             change.filter(|_| is_saved && self.embed.is_none())
         {
-            let new = self.session.borrow().runs().len();
             // Screen readers announce the notice, so clear the live region, which would repeat it.
             self.feedback.live_region = "".into();
-            let consequence = t!(
-                "{reason}, so this is run {new}. Run {old} is saved. Undo returns to it.",
-                reason = because
-            );
-            self.notify(sentences([why, consequence]));
+            let consequence = t!("{reason}, so this is a new run.", reason = because);
+            let back = if had_branches {
+                t!("Undo brings back the old branches.")
+            } else {
+                t!("Undo brings back the old one.")
+            };
+            self.notify(sentences([why, consequence, back.into()]));
         }
         is_saved
     }

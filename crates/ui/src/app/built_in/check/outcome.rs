@@ -300,7 +300,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
             html! {
                 <>
                     <p class="verdict bad">
-                        { format!("✗ Violated in {} steps: {}.", outcome.length(), outcome.property) }
+                        { format!("✗ A run of {} steps violates {}.", outcome.length(), outcome.property) }
                     </p>
                     // The search is breadth-first, so the first counterexample is a shortest one.
                     <p>{ violation(&outcome.property) }{ broken.collect::<String>() }{ " No counterexample is shorter." }</p>
