@@ -210,6 +210,20 @@ fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
 }
 
 #[test]
+fn an_empty_cluster_with_a_bug_does_not_lead_to_the_model_checker() {
+    let mut user = duel();
+    user.act(Action::Open(OpenAction::Blank));
+    let bug = Mutation::OwnValueAlways.into();
+    user.edit(ClusterAction::SetMutation(bug, true));
+    let advice = user.page.advice();
+    assert!(
+        user.page
+            .next_toward_conflict(&user.run(), &advice)
+            .is_none()
+    );
+}
+
+#[test]
 fn faults_move_no_resting_message() {
     let mut user = duel();
     user.add(Roles::ACCEPTOR);

@@ -118,3 +118,21 @@ fn a_scripted_drop_has_a_label_beside_that_of_the_partition() {
         .await;
     });
 }
+
+#[test]
+fn a_label_says_whether_the_script_repairs_its_fault() {
+    browser_test(async |page| {
+        let scenario = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]},
+            {"id": "A", "roles": ["acceptor"]}, {"id": "B", "roles": ["acceptor"]}], "script": [
+            {"at": 5, "do": "crash", "process": "A"}, {"at": 6, "do": "crash", "process": "B"},
+            {"at": 7, "do": "partition", "groups": [["P", "A"], ["B"]]},
+            {"at": 8, "do": "restart", "process": "B"}, {"at": 9, "do": "heal"}]}"#;
+        page.open("").await;
+        crate::trace_validation::paste(&page, scenario).await;
+        let labels = "return [...document.querySelectorAll('.plan')].map(e => e.textContent.includes('for a while'))";
+        page.wait_until("only the crash of A is for good", async |page| {
+            page.eval::<Vec<bool>>(labels).await == [false, true, true]
+        })
+        .await;
+    });
+}

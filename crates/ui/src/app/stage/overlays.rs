@@ -88,10 +88,14 @@ pub(super) fn timers(
     }
     let mut taken = scene.taken(placement);
     // On an upright stage, the other side is in the path of messages.
-    let is_path_busy = frame.upright() && cluster.count_under_way() > 0;
-    let usable = if is_path_busy { 2 } else { 3 };
+    let is_busy = cluster.count_under_way() > 0;
+    let usable = if frame.upright() && is_busy { 2 } else { 3 };
     let timer = |(id, process): (ProcessId, &Process)| {
         let due = process.retries_at()?;
+        // A server also sends to itself, so messages pass on both of its sides.
+        if is_busy && cluster.quorums().is_acceptor(id) {
+            return None;
+        }
         let (at, shape) = figures[usize::from(id.0)];
         let (w, h) = TIMER;
         // Put the timer above or below the process, whichever has neither outgoing messages nor a caption.

@@ -7,9 +7,9 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, button_unless, press};
-use crate::base::{ProcessId, t};
+use crate::base::{ProcessId, t, tp};
 use crate::history::Run;
-use crate::simulation::{Command, Millis, Selector, Setup};
+use crate::simulation::{Cluster, Command, Millis, Selector, Setup};
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
@@ -80,7 +80,10 @@ pub fn plans(
         let Some(figure @ (Point { y, .. }, _)) = labeled_figure(beside, figures, frame) else {
             continue;
         };
-        let action = look.names.doing(command);
+        let mut action = look.names.doing(command);
+        if !is_manual && is_repaired_later(cluster, at, command) {
+            action = tp!("{action} for a while");
+        }
         let says = match process {
             // In manual delivery, a click executes the command instead of canceling it.
             _ if is_manual => t!("let it {action}"),
@@ -147,6 +150,17 @@ fn loses_messages(command: &Command) -> bool {
         command,
         Command::Partition { .. } | Command::Cut { .. } | Command::Drop { .. }
     )
+}
+
+/// Returns whether the script repairs a fault that happens at the time `at`.
+fn is_repaired_later(cluster: &Cluster, at: Millis, fault: &Command) -> bool {
+    let mut later = cluster.planned().filter(|&(time, ..)| time >= at);
+    later.any(|(_, _, repair)| match (fault, repair) {
+        (Command::Crash { .. }, Command::Restart { .. }) => fault.process() == repair.process(),
+        (Command::Cut { link }, Command::Heal { link: Some(healed) }) => link == healed,
+        (Command::Cut { .. } | Command::Partition { .. }, Command::Heal { link: None }) => true,
+        _ => false,
+    })
 }
 
 fn sender_of_dropped(command: &Command) -> Option<ProcessId> {

@@ -46,6 +46,10 @@ impl Page {
         // The status of a log needs the room of a second button.
         let room = if setup.protocol.has_log() { 1 } else { 2 };
         if advice.moves.len() >= room
+            || matches!(
+                advice.obstacle,
+                Some(Obstacle::NoAcceptor | Obstacle::NoProposer)
+            )
             || self.challenge.is_some()
             || Self::has_stopping_violation(run)
         {

@@ -17,6 +17,8 @@ use crate::view::node::{self, Field, Node};
 use super::label::{LABEL_FONT_SIZE, fitting_label, label_width, shortened_label};
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
+/// The font size of a vote's label and ballot, where the label would otherwise be left out.
+const TIGHT_FONT_SIZE: f64 = 11.0;
 /// The minimum gap between a slot's label and its value.
 const LABEL_GAP: f64 = 3.0;
 /// The half height below which two lines barely fit in a slot.
@@ -419,7 +421,7 @@ impl Writer {
         let mut above = Phrase::default();
         for text in ballots.clone().map(name).chain(ballots) {
             above = text;
-            if phrase_width(&above, LABEL_FONT_SIZE) <= room {
+            if phrase_width(&above, TIGHT_FONT_SIZE) <= room {
                 break;
             }
         }
@@ -439,7 +441,13 @@ impl Writer {
             return self.text(at, Anchor::Middle, self.font_size, "says", line);
         }
         let below = phrase![Token::Value(self.fitting(&value, room - 2.0))];
-        self.stack(area, "label", above, below);
+        let is_tight = phrase_width(&above, LABEL_FONT_SIZE) > room;
+        let size = if is_tight {
+            TIGHT_FONT_SIZE
+        } else {
+            LABEL_FONT_SIZE
+        };
+        self.stack(area, ("label", size), above, below);
     }
 
     /// Fills a slot with two lines: the field's name or its replaced value, and below it the current value.
@@ -460,14 +468,20 @@ impl Writer {
                 self.value(field, room),
             ),
         };
-        self.stack(area, kind, above, below);
+        self.stack(area, (kind, LABEL_FONT_SIZE), above, below);
     }
 
-    /// Centers two lines in a slot. The upper one has the CSS class `kind`.
-    fn stack(&mut self, area: Area, kind: &'static str, above: Phrase, below: Phrase) {
+    /// Centers two lines in a slot. The upper one has the CSS class `kind` and the font size `upper`.
+    fn stack(
+        &mut self,
+        area: Area,
+        (kind, upper): (&'static str, f64),
+        above: Phrase,
+        below: Phrase,
+    ) {
         let (size, apart) = (self.font_size, if area.h < LOW_SLOT { 6.1 } else { 7.0 });
         let line = |dy| baseline(area, size, 0.0, dy);
-        self.text(line(-apart), Anchor::Middle, LABEL_FONT_SIZE, kind, above);
+        self.text(line(-apart), Anchor::Middle, upper, kind, above);
         self.text(line(apart), Anchor::Middle, size, "says", below);
     }
 

@@ -31,26 +31,33 @@ mod tests {
     use crate::view::cards::{Cards, ExtraRows, Form};
     use crate::view::node::{Field, Node};
 
-    #[test]
-    fn a_vote_for_a_default_value_takes_one_line_of_a_compact_card() {
-        let cards = Cards {
-            form: Form::Compact,
-            scale: 1.0,
-        };
+    /// Returns the texts on the card of an acceptor that has voted.
+    fn texts_of_vote(form: Form, value: &str, ballot: &str) -> Vec<String> {
         let spec = ProcessSpec {
             name: "A".into(),
             roles: Roles::ACCEPTOR,
         };
+        let ballot = Token::Ballot(Ballot::NONE, ballot.into());
+        let vote = phrase![Token::Value(value.into()), " ", ballot];
+        let node = Node {
+            fields: vec![Field::new("voted", Some((Tint::Nobody, vec![vote])))],
+            ..Node::default()
+        };
+        let face = card(&Cards { form, scale: 1.0 }, ExtraRows::NONE, &spec, &node);
+        Vec::from_iter(face.texts.iter().map(|text| text.says.to_string()))
+    }
+
+    #[test]
+    fn a_vote_for_a_default_value_takes_one_line_of_a_compact_card() {
         for value in ["Hello", "World"] {
-            let ballot = Token::Ballot(Ballot::NONE, "1.Q".into());
-            let vote = phrase![Token::Value(value.into()), " ", ballot];
-            let node = Node {
-                fields: vec![Field::new("voted", Some((Tint::Nobody, vec![vote])))],
-                ..Node::default()
-            };
-            let face = card(&cards, ExtraRows::NONE, &spec, &node);
-            let texts = Vec::from_iter(face.texts.iter().map(|text| text.says.to_string()));
+            let texts = texts_of_vote(Form::Compact, value, "1.Q");
             assert_eq!(texts, ["A", "voted", &format!("{value} 1.Q")]);
         }
+    }
+
+    #[test]
+    fn a_vote_in_the_ballot_of_a_server_keeps_its_label_on_a_tall_card() {
+        let texts = texts_of_vote(Form::Tall, "X", "1.S1");
+        assert_eq!(texts, ["A", "voted 1.S1", "X"]);
     }
 }
