@@ -228,3 +228,20 @@ fn every_conflict_in_a_random_run_is_traced_to_the_broken_rule() {
     println!("{explained:?}");
     assert!(explained.len() >= 10, "{explained:?}");
 }
+
+#[test]
+fn a_caption_says_when_it_is_older_than_the_note() {
+    let is_before_note = |user: &User| {
+        let run = user.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        user.page.caption(&run, &names).unwrap().is_before_note
+    };
+    let mut user = in_sandbox("hello");
+    user.play();
+    // The ballot starts at 0 ms, and its first promises have a note but no caption.
+    user.act(Action::Time(TimeAction::Seek(Millis(0))));
+    user.step();
+    assert!(!is_before_note(&user));
+    user.act(Action::Time(TimeAction::Seek(Millis(116))));
+    assert!(is_before_note(&user));
+}

@@ -105,7 +105,17 @@ pub fn plans(
                 && area.is_inside((frame.width, frame.height))
                 && taken.all(|other| area.covers(&other) == 0.0)
         };
-        let Some(area) = places(&says, figure, frame).into_iter().find(is_free) else {
+        let mut places = Vec::from(places(&says, figure, frame));
+        // A label of the network belongs to no card, so any free row will do.
+        if process.is_none() {
+            let first = places[0];
+            let rows = (1..(frame.height / HALF) as u32).map(|row| f64::from(row) * HALF);
+            places.extend(rows.map(|y| Area {
+                at: Point { y, ..first.at },
+                ..first
+            }));
+        }
+        let Some(area) = places.into_iter().find(is_free) else {
             continue;
         };
         plans.push(Plan {

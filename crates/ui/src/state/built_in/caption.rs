@@ -39,6 +39,8 @@ pub struct Caption {
     pub is_violation: bool,
     /// Whether it describes a single step, which is also announced to screen readers.
     pub is_step: bool,
+    /// Whether a note about a later moment is shown beside it.
+    pub is_before_note: bool,
 }
 
 impl Page {
@@ -47,6 +49,7 @@ impl Page {
         let plain = |sentence, is_step| Caption {
             sentence,
             is_violation: false,
+            is_before_note: false,
             is_step,
         };
         let point = TurningPoint::latest(run);
@@ -59,10 +62,14 @@ impl Page {
         } else if let Some(text) = self.experiment_caption() {
             return Some(plain(Phrase(vec![text.to_owned().into()]), false));
         }
+        let note = self
+            .shown_note(run)
+            .and_then(|index| run.beats().get(index));
         point.map(|point| Caption {
             sentence: point.sentence(run, names),
             is_violation: point.is_violation,
             is_step,
+            is_before_note: self.shows_notes() && note.is_some_and(|note| note.time > point.at),
         })
     }
 

@@ -48,9 +48,11 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
 }
 
 /// Returns the position of a process that is dropped at this point: the point itself, or a nearby free position if the
-/// point is on another process.
+/// process would cover another.
 pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shape)]) -> Place {
     const STEP: f64 = 12.0;
+    // In a crowd, a process that only overlaps another stays, instead of jumping far away.
+    const MAX_STEPS_FOR_OVERLAP: u32 = 10;
     const DIRECTIONS: [(f64, f64); 8] = [
         (0.0, 1.0),
         (0.0, -1.0),
@@ -66,10 +68,14 @@ pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shap
             .iter()
             .all(|&other| area.covers(&Area::around(other)) == 0.0)
     };
-    // The process is moved only if its center pixel is on another process (`w` and `h` are half sizes). Then search
-    // outward in eight directions.
-    if !is_clear(Area { at, w: 0.5, h: 0.5 }) {
-        for step in 1..40 {
+    let is_center_clear = is_clear(Area { at, w: 0.5, h: 0.5 });
+    let steps = if is_center_clear {
+        MAX_STEPS_FOR_OVERLAP
+    } else {
+        40
+    };
+    if !is_clear(Area::around((frame.kept_inside(at, shape), shape))) {
+        for step in 1..steps {
             let far = STEP * f64::from(step);
             for (dx, dy) in DIRECTIONS {
                 let place = frame.place(Point {
@@ -91,6 +97,19 @@ mod tests {
     use super::*;
 
     const FRAME: Frame = Frame::new(1068.0, 620.0);
+
+    #[test]
+    fn a_dropped_process_moves_only_if_it_would_cover_another() {
+        let phone = Frame::new(390.0, 500.0);
+        let shape = Shape::Box(60.0, 32.0);
+        let other = (Point { x: 195.0, y: 90.0 }, shape);
+        let beside = Point { x: 300.0, y: 95.0 };
+        let landed = phone.point(landing(phone, (beside, shape), &[other]));
+        let area = Area::around((phone.kept_inside(landed, shape), shape));
+        assert_eq!(area.covers(&Area::around(other)), 0.0);
+        let below = Point { x: 200.0, y: 160.0 };
+        assert_eq!(landing(phone, (below, shape), &[other]), phone.place(below));
+    }
 
     #[test]
     fn places_for_new_processes_do_not_cover_old_ones() {

@@ -107,7 +107,10 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let mut advice = page.advice();
     let mut obstacle = advice.obstacle.map(|it| obstacle_line(page, run, it));
     let caption = match page.caption(run, &look.names) {
-        Some(caption) => {
+        Some(mut caption) => {
+            if caption.is_before_note {
+                caption.sentence = tp!("Earlier: {event}", event = caption.sentence);
+            }
             let is_long = columns(&caption.sentence.to_string()) > MAX_LARGE_COLUMNS;
             let class = classes!(
                 is_long.then_some("long"),
