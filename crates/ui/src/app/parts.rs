@@ -125,6 +125,8 @@ pub struct SideColumnParts {
     pub cards: Draw,
     /// The button at the end of a lesson that follows its suggestion.
     pub follow_suggestion: fn(&Page, &Dispatch) -> Option<Html>,
+    /// The step that caused two values to be chosen, below the last note of a counterexample.
+    pub cause_of_conflict: Draw,
     /// The Check tab.
     pub checker: Draw,
     /// The Rules tab.

@@ -182,6 +182,8 @@ fn the_verdict_is_still_there_after_its_counterexample() {
             "document.querySelector('.story').innerText.includes('Two values are chosen')",
         )
         .await;
+        page.click_button("Go to the cause").await;
+        page.click_button("Skip to the end").await;
         page.click_button("Back to your cluster").await;
         page.button("Play it").await;
         assert!(

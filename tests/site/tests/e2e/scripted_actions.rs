@@ -136,3 +136,20 @@ fn a_label_says_whether_the_script_repairs_its_fault() {
         .await;
     });
 }
+
+#[test]
+fn a_proposer_has_labels_for_its_proposal_and_its_crash() {
+    browser_test(async |page| {
+        let scenario = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]},
+            {"id": "A", "roles": ["acceptor"]}], "script": [
+            {"at": 0, "do": "propose", "process": "P", "value": "x"}, {"at": 5, "do": "crash", "process": "P"}]}"#;
+        page.open("").await;
+        crate::trace_validation::paste(&page, scenario).await;
+        let labels =
+            "return [...document.querySelectorAll('.plan')].map(e => e.textContent.split(' ')[2])";
+        page.wait_until("both actions have a label", async |page| {
+            page.eval::<Vec<String>>(labels).await == ["propose", "crash"]
+        })
+        .await;
+    });
+}

@@ -94,6 +94,7 @@ impl HasParts for Page {
             text: |page, dispatch| html! { <text_panel::TextPanel page={page.clone()} dispatch={dispatch.clone()} /> },
             cards: |page, dispatch| html! { <>{ challenge_card(page, dispatch) }{ trace_card(page, dispatch) }</> },
             follow_suggestion: lessons::suggestion::follow_suggestion,
+            cause_of_conflict: sandbox::conflict::cause_of_conflict,
             checker: |page, dispatch| html! { <check::Check page={page.clone()} dispatch={dispatch.clone()} /> },
             rules: sandbox::rules::rules,
             quorums: sandbox::quorums::quorums,

@@ -260,12 +260,15 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         (end.is_some() || may_retry).then(|| (PARTS.side.follow_suggestion)(page, dispatch));
     let is_caption =
         page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
+    // A lesson explains its own outcome, and the sandbox has a card for it.
+    let has_cause = !page.is_sandbox() && !run.is_lesson() && !is_diverted && ends(page, run);
     html! {
         <div class={classes!("alternatives", (end.is_some() || may_retry).then_some("at-end"))}>
             if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
                 <p class="suggestion"><b>{ with_label(t!("Your turn"), "") }</b>{ visible(&task) }</p>
             }
             { follow.flatten() }
+            if has_cause { { (PARTS.side.cause_of_conflict)(page, dispatch) } }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
             if !page.is_sandbox() && !ends(page, run) && page.checked_run().is_some() {
                 { to_checked_run(page, dispatch, "") }

@@ -89,6 +89,7 @@ impl HasParts for Page {
             text: |_, _| Html::default(),
             cards: |_, _| Html::default(),
             follow_suggestion: |_, _| None,
+            cause_of_conflict: |_, _| Html::default(),
             checker: |_, _| Html::default(),
             rules: help::rules,
             quorums: |_, _, _| html! { <p class="nothing">{ "Quorums and timeouts are up to your code." }</p> },

@@ -68,15 +68,15 @@ pub fn plans(
         if entry.is_none() || process.is_none() && !(labels_network && loses_messages(command)) {
             continue;
         }
-        // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
-        // about to replace the script's value.
+        // Label only a process's first proposal and its first other command. A value that the user has typed is about
+        // to replace the script's.
         let beside = process.or(sender_of_dropped(command));
-        if known.contains(&(process, beside))
-            || process.is_some_and(|id| !page.draft(id).is_empty())
-        {
+        let is_proposal = !is_manual && matches!(command, Command::Propose { .. });
+        let kind = (process, beside, is_proposal);
+        if known.contains(&kind) || process.is_some_and(|id| !page.draft(id).is_empty()) {
             continue;
         }
-        known.push((process, beside));
+        known.push(kind);
         let Some(figure @ (Point { y, .. }, _)) = labeled_figure(beside, figures, frame) else {
             continue;
         };
@@ -106,8 +106,8 @@ pub fn plans(
                 && taken.all(|other| area.covers(&other) == 0.0)
         };
         let mut places = Vec::from(places(&says, figure, frame));
-        // A label of the network belongs to no card, so any free row will do.
-        if process.is_none() {
+        // The label of a fault names its target, so any free row will do.
+        if !is_manual && !is_proposal {
             let first = places[0];
             let rows = (1..(frame.height / HALF) as u32).map(|row| f64::from(row) * HALF);
             places.extend(rows.map(|y| Area {

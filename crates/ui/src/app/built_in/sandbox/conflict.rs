@@ -1,11 +1,12 @@
-//! The card that the sandbox shows once two values are chosen: which step caused that, and what to do about it.
+//! What the page shows once two values are chosen: which step caused that, and what to do about it.
 
 use yew::prelude::*;
 
+use super::status::MAX_CAPTION_VALUE_CHARS;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
-use crate::app::widgets::buttons::{first_click, press_all};
+use crate::app::widgets::buttons::{first_click, plain_button, press, press_all};
 use crate::base::{t, tp};
 use crate::history::Run;
 use crate::protocol::Invariant;
@@ -58,4 +59,21 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
             <div>{ visit }{ fix }</div>
         </div>
     })
+}
+
+/// Names the cause below the last note of a run that chooses two values, and offers to go there.
+pub fn cause_of_conflict(page: &Page, dispatch: &Dispatch) -> Html {
+    let run = &*page.run();
+    let look = Look::of(run).shortened(MAX_CAPTION_VALUE_CHARS);
+    let Some(cause) = conflict(run, &look.names).and_then(|conflict| conflict.cause) else {
+        return Html::default();
+    };
+    let seek = Action::Time(TimeAction::SeekEvent(cause.event));
+    let onclick = press(dispatch, seek).reform(focusing(".walk .next"));
+    html! {
+        <>
+            <p class="suggestion">{ look.phrase(&cause.sentence) }</p>
+            { plain_button(t!("Go to the cause").into(), onclick) }
+        </>
+    }
 }

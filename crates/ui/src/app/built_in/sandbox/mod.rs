@@ -1,7 +1,7 @@
 //! The sandbox's controls that depend on the rules of Paxos.
 
 pub mod cards;
-mod conflict;
+pub mod conflict;
 pub mod experiments;
 pub mod quorums;
 pub mod rules;

@@ -22,7 +22,9 @@ use crate::app::widgets::buttons::{button, press};
 /// The maximum number of characters of a value that the status line shows.
 const MAX_VALUE_CHARS: usize = 60;
 /// The same for the sandbox, whose caption has a fixed height.
-const MAX_CAPTION_VALUE_CHARS: usize = 24;
+pub(super) const MAX_CAPTION_VALUE_CHARS: usize = 24;
+/// The same for the row below that caption, which it shares with a button on a phone.
+const MAX_OUTCOME_VALUE_CHARS: usize = 14;
 /// The width of the longest caption that fits in two lines on a phone, in Latin letters.
 const MAX_LARGE_COLUMNS: usize = 80;
 
@@ -130,6 +132,7 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_replaced =
         Page::has_stopping_violation(run) || obstacle.is_some() && cluster.chosen().is_none();
     let outcome = (!is_replaced).then(|| {
+        let look = Look::new(setup, cluster).shortened(MAX_OUTCOME_VALUE_CHARS);
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
     });
     advice.moves.extend(page.next_toward_conflict(run, &advice));
