@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use super::status::MAX_CAPTION_VALUE_CHARS;
 use crate::app::browser::focus::focusing;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
@@ -64,7 +63,7 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
 /// Names the cause below the last note of a run that chooses two values, and offers to go there.
 pub fn cause_of_conflict(page: &Page, dispatch: &Dispatch) -> Html {
     let run = &*page.run();
-    let look = Look::of(run).shortened(MAX_CAPTION_VALUE_CHARS);
+    let look = Look::of(run);
     let Some(cause) = conflict(run, &look.names).and_then(|conflict| conflict.cause) else {
         return Html::default();
     };

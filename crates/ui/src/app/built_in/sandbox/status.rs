@@ -22,7 +22,7 @@ use crate::app::widgets::buttons::{button, press};
 /// The maximum number of characters of a value that the status line shows.
 const MAX_VALUE_CHARS: usize = 60;
 /// The same for the sandbox, whose caption has a fixed height.
-pub(super) const MAX_CAPTION_VALUE_CHARS: usize = 24;
+const MAX_CAPTION_VALUE_CHARS: usize = 24;
 /// The same for the row below that caption, which it shares with a button on a phone.
 const MAX_OUTCOME_VALUE_CHARS: usize = 14;
 /// The width of the longest caption that fits in two lines on a phone, in Latin letters.

@@ -61,7 +61,7 @@ impl Form {
             ),
             Form::Small => plan(
                 (59.0, 13.0, 10.0),
-                (4.0, 25.0, 110.0, 21.0),
+                (3.0, 25.0, 112.0, 21.0),
                 (0.0, 23.0),
                 12.0,
             ),
@@ -380,7 +380,12 @@ impl Writer {
         let size = self.font_size;
         let current = field.texts.last().map(ToString::to_string);
         let changed = field.displaced.as_ref().zip(current);
-        let reach = area.w - if self.form == Form::Wide { 7.0 } else { 3.0 };
+        let padding = match self.form {
+            Form::Wide => 7.0,
+            Form::Small => 2.0,
+            _ => 3.0,
+        };
+        let reach = area.w - padding;
         let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach

@@ -48,10 +48,12 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_for_a_default_value_takes_one_line_of_a_compact_card() {
-        for value in ["Hello", "World"] {
-            let texts = texts_of_vote(Form::Compact, value, "1.Q");
-            assert_eq!(texts, ["A", "voted", &format!("{value} 1.Q")]);
+    fn a_vote_for_a_default_value_takes_one_line_of_a_compact_or_small_card() {
+        for form in [Form::Compact, Form::Small] {
+            for value in ["Hello", "World"] {
+                let texts = texts_of_vote(form, value, "1.Q");
+                assert_eq!(texts, ["A", "voted", &format!("{value} 1.Q")]);
+            }
         }
     }
 
