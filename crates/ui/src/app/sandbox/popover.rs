@@ -177,8 +177,8 @@ fn least_covering(
     // Covering the item itself is worst.
     let cost = |area: &Area| {
         let covered = taken.iter().map(|other| area.covers(other));
-        8.0 * area.covers(&item) + covered.sum::<f64>()
+        (area.covers(&item) as u32, covered.sum::<f64>() as u32)
     };
-    let best = areas.min_by(|one, other| cost(one).total_cmp(&cost(other)));
+    let best = areas.min_by_key(cost);
     best.map_or(item.at, |area| area.at)
 }

@@ -22,6 +22,8 @@ const ROOM_FOR_LABEL: f64 = 66.0;
 const ROOM_FOR_ICON: f64 = 44.0;
 /// The width that the button needs beside a name.
 const ROOM_ABOVE: f64 = 80.0;
+/// The height that the button needs outside its field.
+const BUTTON_ROW: f64 = 32.0;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
 /// their only way to propose.
@@ -130,6 +132,10 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
             if let Some(form) = placed.cast::<HtmlElement>() {
                 set_lengths(&form, &[("left", at.x - w), ("top", at.y - h)]);
                 set_lengths(&form, &[("width", 2.0 * w), ("height", 2.0 * h)]);
+                // A button that would hang below the stage, whose bottom is at 0, stands above the field.
+                let is_low = at.y + h + BUTTON_ROW > 0.0;
+                let top = if is_low { -BUTTON_ROW } else { 2.0 * h + 6.0 };
+                set_lengths(&form, &[("--top", top)]);
             }
         }),
     );

@@ -41,7 +41,7 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// Returns a label for the next command of each process and of the network, and for each sender's next dropped message,
+/// Returns labels for the next commands of each process and of the network, and for each sender's next dropped message,
 /// if it fits without covering a process or an area in `written`. A lesson has no labels, because its captions
 /// say what comes next.
 pub fn plans(
@@ -80,23 +80,7 @@ pub fn plans(
         let Some(figure @ (Point { y, .. }, _)) = labeled_figure(beside, figures, frame) else {
             continue;
         };
-        let mut action = look.names.doing(command);
-        if !is_manual && is_repaired_later(cluster, at, command) {
-            action = tp!("{action} for a while");
-        }
-        let says = match process {
-            // In manual delivery, a click executes the command instead of canceling it.
-            _ if is_manual => t!("let it {action}"),
-            // The label may stand between two cards.
-            Some(id) if frame.compact() => t!("{name} will {action} ×", name = look.names.name(id)),
-            None if frame.compact() => format!("{action} ×"),
-            Some(id) => t!(
-                "{name} will {action} at {time} ms ×",
-                name = look.names.name(id),
-                time = at
-            ),
-            None => t!("{action} at {time} ms ×", time = at),
-        };
+        let says = label_text(&look, cluster, frame, at, command);
         let is_free = |area: &Area| {
             let nodes = figures.iter().map(|&figure| Area::around(figure));
             let labels = plans.iter().map(|plan| plan.area);
@@ -108,19 +92,18 @@ pub fn plans(
         let mut places = Vec::from(places(&says, figure, frame));
         // The label of a fault names its target, so any free row will do.
         if !is_manual && !is_proposal {
-            let first = places[0];
-            let rows = (1..(frame.height / HALF) as u32).map(|row| f64::from(row) * HALF);
-            places.extend(rows.map(|y| Area {
-                at: Point { y, ..first.at },
-                ..first
-            }));
+            places.extend(rows(places[0], frame));
         }
         let Some(area) = places.into_iter().find(is_free) else {
             continue;
         };
         plans.push(Plan {
             name: match process {
-                Some(id) if is_manual => t!("Let {name} {action}", name = look.names.name(id)),
+                Some(id) if is_manual => t!(
+                    "Let {name} {action}",
+                    name = look.names.name(id),
+                    action = look.names.doing(command)
+                ),
                 _ => t!(
                     "Remove from the script: {plan}",
                     plan = timed(&look, command, at)
@@ -136,6 +119,45 @@ pub fn plans(
         });
     }
     plans
+}
+
+/// Returns the text of the label for a command that is due at the time `at`.
+fn label_text(
+    look: &Look,
+    cluster: &Cluster,
+    frame: Frame,
+    at: Millis,
+    command: &Command,
+) -> String {
+    let is_manual = cluster.is_in_hand();
+    let mut action = look.names.doing(command);
+    if !is_manual && is_repaired_later(cluster, at, command) {
+        action = tp!("{action} for a while");
+    }
+    match command.process() {
+        // In manual delivery, a click executes the command instead of canceling it.
+        _ if is_manual => t!("let it {action}"),
+        // The label may stand between two cards.
+        Some(id) if frame.compact() => t!("{name} will {action} ×", name = look.names.name(id)),
+        None if frame.compact() => format!("{action} ×"),
+        Some(id) => t!(
+            "{name} will {action} at {time} ms ×",
+            name = look.names.name(id),
+            time = at
+        ),
+        None => t!("{action} at {time} ms ×", time = at),
+    }
+}
+
+/// Returns a label's area at each height of the stage, from the top down.
+fn rows(label: Area, frame: Frame) -> impl Iterator<Item = Area> {
+    (1..(frame.height / HALF) as u32).map(move |row| {
+        let y = f64::from(row) * HALF;
+        Area {
+            at: Point { y, ..label.at },
+            ..label
+        }
+    })
 }
 
 /// Returns where a label may stand beside a figure, best first.

@@ -64,7 +64,7 @@ impl Shape {
     }
 
     /// Returns the distance from the center to the outline along the unit vector `(dx, dy)`.
-    fn reach(&self, dx: f64, dy: f64) -> f64 {
+    pub(crate) fn reach(&self, dx: f64, dy: f64) -> f64 {
         match *self {
             Shape::Circle(radius) => radius,
             Shape::Box(w, h) => (w / dx.abs().max(1e-9)).min(h / dy.abs().max(1e-9)),

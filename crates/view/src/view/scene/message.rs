@@ -11,7 +11,7 @@ use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::flights::layout::{CROWD, Flight, HALF_HEIGHT, half};
-use crate::view::geometry::{Shape, Way, px};
+use crate::view::geometry::{Point, Shape, Way, length, px};
 use crate::view::hues::CLASSES;
 use crate::view::pose::{SIGN, arrowhead_base, direction};
 use crate::view::style::{Outline, Style};
@@ -176,6 +176,23 @@ pub fn recalled<P: Described>(
         )
 }
 
+/// Returns the path of a loop from a process's edge through the point `through`, and back.
+fn self_loop((center, shape): (Point, Shape), through: Point) -> String {
+    let (dx, dy) = (through.x - center.x, through.y - center.y);
+    let far = length(dx, dy);
+    let (ux, uy) = (dx / far, dy / far);
+    let at = |out: f64, aside: f64| Point {
+        x: center.x + ux * out - uy * aside,
+        y: center.y + uy * out + ux * aside,
+    };
+    // A cubic curve gets three quarters of the way to its control points.
+    let edge = shape.reach(ux, uy);
+    let control = edge + (far - edge) / 0.75;
+    let [start, end] = [-10.0, 10.0].map(|aside| at(edge, aside));
+    let [one, other] = [-40.0, 40.0].map(|aside| at(control, aside));
+    format!("M{start}C{one} {other} {end}")
+}
+
 /// Draws the links on which these messages travel, in their colors. A link is drawn once, and only if it works. A crowd
 /// would color every link, so it gets none.
 #[doc(hidden)]
@@ -186,17 +203,21 @@ pub fn routes<P: Described>(
 ) -> Element {
     let flights = if flights.len() > CROWD { &[] } else { flights };
     let (mut paths, mut drawn) = (Vec::<([&str; 2], String)>::new(), Vec::new());
-    for Flight { envelope, .. } in flights {
+    for Flight { envelope, way, .. } in flights {
         let (from, to, style) = (envelope.from, envelope.to, envelope.message);
         let link = [from.min(to), from.max(to)];
-        let is_in_use = !envelope.is_own() && !style.is_quiet;
-        if !is_in_use || moment.cluster.is_cut(from, to) || drawn.contains(&link) {
+        if style.is_quiet || moment.cluster.is_cut(from, to) || drawn.contains(&link) {
             continue;
         }
         drawn.push(link);
         let [from, to] = link.map(|id| placement.figures[usize::from(id.0)]);
-        let Way { start, end } = Way::between(from, to, 0.0);
-        let (classes, line) = ([CLASSES[style.hue], style.kind], format!("M{start}L{end}"));
+        let line = if envelope.is_own() {
+            self_loop(from, way.start)
+        } else {
+            let Way { start, end } = Way::between(from, to, 0.0);
+            format!("M{start}L{end}")
+        };
+        let classes = [CLASSES[style.hue], style.kind];
         match paths.iter_mut().find(|(known, _)| *known == classes) {
             Some((_, data)) => *data += &line,
             None => paths.push((classes, line)),
@@ -206,4 +227,18 @@ pub fn routes<P: Described>(
         .iter()
         .map(|(classes, data)| Element::path(classes, data));
     Element::new("g", &["routes"]).with_all(paths)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_loop_leaves_the_edge_that_faces_its_message() {
+        let card = (Point { x: 100.0, y: 100.0 }, Shape::Box(50.0, 20.0));
+        let above = self_loop(card, Point { x: 100.0, y: 59.0 });
+        assert_eq!(above, "M90 80C60 52 140 52 110 80");
+        let beside = self_loop(card, Point { x: 171.0, y: 100.0 });
+        assert_eq!(beside, "M150 90C178 60 178 140 150 110");
+    }
 }
