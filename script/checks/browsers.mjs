@@ -42,7 +42,7 @@ const IN_CODEMIRROR = new Set(
   `editContext updateSelection targetTouches getComposedRanges updateRangeStart updateRangeEnd rangeStart
   rangeEnd updateCharacterBounds getTextFormats underlineStyle underlineThickness updateSelectionBounds updateText isInputPending
   timeRemaining captureStackTrace requestIdleCallback cancelIdleCallback minWidth minHeight marginLeft marginRight marginTop
-  marginBottom getViewport addElement closedBy isError getName move`.split(/\s+/),
+  marginBottom getViewport addElement closedBy isError getName move scrollParent`.split(/\s+/),
 );
 
 /** The WebAssembly extensions that all of the oldest browsers have. */
