@@ -137,7 +137,9 @@ pub fn Stage(props: &StageProps) -> Html {
     if let Some((id, place)) = dragged {
         layout.drag(id, place);
     }
-    let glides = page.is_sandbox() && dragged.is_none() && size != Frame::UNMEASURED;
+    // Until the stage is measured in the sandbox, the cards are not at positions to glide from.
+    let size_on_entry = *use_memo(page.is_sandbox(), |_| size);
+    let glides = page.is_sandbox() && dragged.is_none() && size != size_on_entry;
     let is_gliding = use_glide(&mut layout, setup, glides);
     let positions = Positions::of(page, std::mem::take(&mut layout.places).into());
     let placement = layout.placement(page.subject_of_caption(run));
