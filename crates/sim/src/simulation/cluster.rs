@@ -322,6 +322,12 @@ impl<P: Protocol> Cluster<P> {
         &self.values
     }
 
+    /// Returns the texts of the values so far, without the protocol's own, such as the no-op.
+    #[doc(hidden)]
+    pub fn proposed_values(&self) -> &[Arc<str>] {
+        &self.values[P::values(&self.setup.protocol).len()..]
+    }
+
     /// Returns the first value that was chosen, with its ballot. For a replicated log, this refers to slot 1.
     pub fn chosen(&self) -> Option<Vote> {
         P::chosen(&self.observer)

@@ -5,6 +5,7 @@
 //! `Page::as_played` is the scenario that the page gives to the model checker.
 
 use paxos_scenario::scenario::Place;
+use paxos_scenario::scenario::text::SERVER;
 use paxos_sim::base::Value;
 use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
@@ -461,4 +462,17 @@ fn a_learner_that_joins_after_the_decision_is_offered_another_ballot() {
     user.settle();
     assert_eq!(user.learned().as_deref(), Some("pizza"));
     assert!(user.page.advice().moves.is_empty());
+}
+
+#[test]
+fn a_log_without_commands_asks_for_one_and_does_not_offer_the_no_op() {
+    let mut user = User::open("");
+    user.open_scenario("log-one-leader");
+    user.add(SERVER);
+    let advice = user.page.advice();
+    assert_eq!(
+        advice.why,
+        "Select a server or a client, and type a command."
+    );
+    assert!(advice.moves.is_empty());
 }

@@ -96,7 +96,7 @@ impl Page {
                     advice.offer(cluster, t!("Add {name}", name = names.name(id)), add);
                 }
                 self.offer_restarts(cluster, names, &mut advice);
-            } else if let Some(value) = cluster.values().last()
+            } else if let Some(value) = cluster.proposed_values().last()
                 && self.is_at_rest()
                 && have_learners_missed_the_value(cluster)
             {
@@ -146,7 +146,7 @@ impl Page {
             advice.why = why;
         }
         // Do not offer restarts before the first proposal.
-        if obstacle.is_some() || !cluster.values().is_empty() {
+        if obstacle.is_some() || !cluster.proposed_values().is_empty() {
             self.offer_restarts(cluster, names, &mut advice);
         }
         advice
@@ -176,7 +176,10 @@ impl Page {
         let ids = cluster.processes().map(|(id, _)| id);
         let mut waiting =
             ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
-        if let Some(process) = waiting.next().filter(|_| !cluster.values().is_empty()) {
+        if let Some(process) = waiting
+            .next()
+            .filter(|_| !cluster.proposed_values().is_empty())
+        {
             let name = names.name(process);
             advice.offer(
                 cluster,
@@ -185,7 +188,7 @@ impl Page {
             );
             return t!("{name} did not hear from a quorum and has no retry timer.");
         }
-        let Some(value) = cluster.values().last() else {
+        let Some(value) = cluster.proposed_values().last() else {
             // The list of next actions has its own instruction.
             let prompt = (!cluster.is_in_hand()).then_some(translate(self.profile().input.prompt));
             return prompt.unwrap_or_default().into();
