@@ -14,6 +14,7 @@ use paxos_playground::scenario::{Scenario, built_in};
 use paxos_playground::simulation::{Cluster, Command, Names, Roles};
 use paxos_playground::view::area::Area;
 use paxos_playground::view::arrange::arranged;
+use paxos_playground::view::cards::{Cards, Form};
 use paxos_playground::view::face::face;
 use paxos_playground::view::flights::{Flight, flights};
 use paxos_playground::view::frame::{Frame, View};
@@ -350,6 +351,48 @@ fn an_acceptor_card_always_labels_its_promise_and_its_vote() {
         };
         scenario.play(look).expect("the scenario is valid");
     }
+}
+
+#[test]
+fn the_quorum_bar_touches_neither_a_slot_nor_the_border() {
+    let scenario = Scenario::parse(
+        r#"{"version": 1, "processes": [{"id": "S", "roles": ["proposer", "acceptor", "learner"]},
+            {"id": "T", "roles": ["proposer", "acceptor"]}, {"id": "P", "roles": ["proposer"]}],
+            "script": [{"at": 0, "do": "propose", "process": "S", "value": "x"},
+            {"at": 0, "do": "propose", "process": "T", "value": "y"},
+            {"at": 0, "do": "propose", "process": "P", "value": "z"}]}"#,
+    )
+    .unwrap();
+    let mut bars = 0;
+    let look = |cluster: &Cluster, _: &[_]| {
+        let names = Names::new(&scenario.setup, cluster);
+        for form in [
+            Form::Wide,
+            Form::Compact,
+            Form::Small,
+            Form::Flat,
+            Form::Tall,
+        ] {
+            let cards = Cards { form, scale: 1.0 };
+            for (id, process) in cluster.processes() {
+                let spec = scenario.setup.spec(id);
+                let face = face(&cards, &names, cluster.quorums(), spec, process, None);
+                let Some(meter) = face.meter else { continue };
+                let clear = meter.area.grown(2.0);
+                assert!(
+                    face.slots
+                        .iter()
+                        .all(|slot| slot.area.covers(&clear) == 0.0),
+                    "{form:?}"
+                );
+                let (_, bottom) = cards.natural(spec.roles);
+                assert!(clear.at.y + clear.h <= bottom, "{form:?}");
+                bars += 1;
+            }
+        }
+    };
+    scenario.play(look).expect("the scenario is valid");
+    assert!(bars > 0);
 }
 
 #[test]

@@ -132,6 +132,8 @@ const MAX_SPAN: f64 = 920.0;
 const NARROW_CANVAS: f64 = 480.0;
 /// The height of the caption below a learner.
 const CAPTION_HEIGHT: f64 = 22.0;
+/// The height that an acceptor's card gains for a proposer's bar of progress toward a quorum.
+const METER_ROOM: f64 = 4.0;
 
 impl Form {
     /// Returns the width and height of an acceptor's card, and the height of each extra row.
@@ -244,7 +246,8 @@ impl Cards {
             f64::from(u8::from(roles.proposer) + u8::from(roles.learner) + extra.of(roles))
         };
         let (w, h) = if roles.acceptor {
-            (wide, high + row * added_rows(roles))
+            let meter = if roles.proposer { METER_ROOM } else { 0.0 };
+            (wide, high + row * added_rows(roles) + meter)
         } else if roles.proposer {
             let (wide, high) = form.proposer();
             (wide, high + row * (added_rows(roles) - 1.0))

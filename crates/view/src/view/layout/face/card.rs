@@ -126,6 +126,7 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
         true => writer.name_in_circle(&plan, corner, spec, node, more),
         false => writer.heading(corner, spec, node, more, hidden),
     };
+    let last_slot_end = slots.last().map_or(0.0, |slot| slot.at.y + slot.h);
     if spec.roles.acceptor && hidden > 0 {
         writer.count_hidden(corner, hidden);
     }
@@ -138,20 +139,14 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
             spec.roles.acceptor && index < 2 || field.is_variable(),
         );
     }
-    // Place the bar that shows the progress toward a quorum. On an acceptor's card the last slot ends close to the
-    // lower edge, so the bar is thinner and lower.
-    let (thick, edge) = if spec.roles.acceptor {
-        (1.5, 3.5)
-    } else {
-        (2.5, 9.0)
-    };
+    // The bar that shows the progress toward a quorum is centered between the last slot and the lower edge.
     let area = Area {
         at: Point {
             x: 0.0,
-            y: h - edge,
+            y: last_slot_end.midpoint(h),
         },
         w: w - 12.0,
-        h: thick,
+        h: if spec.roles.acceptor { 1.5 } else { 2.5 },
     };
     writer.face.meter = node.meter.map(|(have, need)| Meter { area, have, need });
     writer.face
