@@ -19,6 +19,10 @@ use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 
 /// The gap between the card and the selected item, and between the card and the edge of the window, in pixels.
 const GAP: f64 = 10.0;
+/// The area in square pixels that a row of actions may hide before a column is preferred.
+const COLUMN_COST: u32 = 1_500;
+/// How many times worse it is to hide the selected item than anything else.
+const ITEM_WEIGHT: f64 = 1_000.0;
 
 /// The areas of the selected item and of all processes and resting messages, on the stage.
 #[derive(Clone, PartialEq)]
@@ -117,19 +121,23 @@ fn Popover(props: &PopoverProps) -> Html {
 /// Puts the bar next to the selected item, where it hides the least. Without an anchor, it stays where it is.
 fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
     let stage = find::<Element>("svg.stage")?.get_bounding_client_rect();
-    let (wide, high) = (
-        f64::from(bar.offset_width()),
-        f64::from(bar.offset_height()),
-    );
-    let Some(Anchor { item, taken }) = anchor else {
+    let Some(anchor) = anchor else {
         return Some(());
     };
-    let at = least_covering(
-        *item,
-        (wide / 2.0, high / 2.0),
-        (stage.width(), stage.height()),
-        taken,
-    );
+    let lay_out = |is_column| {
+        let _ = bar.toggle_attribute_with_force("data-column", is_column);
+        let half = (
+            f64::from(bar.offset_width()) / 2.0,
+            f64::from(bar.offset_height()) / 2.0,
+        );
+        anchor.least_covering(half, (stage.width(), stage.height()))
+    };
+    // The actions stand in a row, unless a column hides much less.
+    let (column, mut area) = (lay_out(true), lay_out(false));
+    if anchor.cost(&column) + COLUMN_COST < anchor.cost(&area) {
+        area = lay_out(true);
+    }
+    let (at, wide, high) = (area.at, 2.0 * area.w, 2.0 * area.h);
     let (width, height) = window_size();
     let left = within(stage.left() + at.x - wide / 2.0, GAP, width - wide - GAP);
     let top = within(stage.top() + at.y - high / 2.0, GAP, height - high - GAP);
@@ -155,30 +163,28 @@ fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
     Some(())
 }
 
-/// Returns the center of a box with this half width and half height: above, below or beside `item`, wherever it covers
-/// the least of the `taken` areas and stays on the stage.
-fn least_covering(
-    item: Area,
-    (w, h): (f64, f64),
-    (width, height): (f64, f64),
-    taken: &[Area],
-) -> Point {
-    let (across, down) = (item.w + GAP + w, item.h + GAP + h);
-    let beside = [0.0, item.h, -item.h].map(|dy| [(across, dy), (-across, dy)]);
-    let sides = [&[(0.0, -down), (0.0, down)], beside.as_flattened()].concat();
-    let areas = sides.into_iter().map(|(dx, dy)| Area {
-        at: Point {
-            x: within(item.at.x + dx, w + GAP, width - w - GAP),
-            y: within(item.at.y + dy, h, height - h),
-        },
-        w,
-        h,
-    });
-    // Covering the item itself is worst.
-    let cost = |area: &Area| {
-        let covered = taken.iter().map(|other| area.covers(other));
-        (area.covers(&item) as u32, covered.sum::<f64>() as u32)
-    };
-    let best = areas.min_by_key(cost);
-    best.map_or(item.at, |area| area.at)
+impl Anchor {
+    /// Returns how much a bar in this area hides, in square pixels.
+    fn cost(&self, area: &Area) -> u32 {
+        let covered = self.taken.iter().map(|other| area.covers(other));
+        (ITEM_WEIGHT * area.covers(&self.item) + covered.sum::<f64>()) as u32
+    }
+
+    /// Places a box with this half width and half height above, below or beside the item, wherever it hides the least
+    /// and stays on the stage.
+    fn least_covering(&self, (w, h): (f64, f64), (width, height): (f64, f64)) -> Area {
+        let item = self.item;
+        let (across, down) = (item.w + GAP + w, item.h + GAP + h);
+        let beside = [0.0, item.h, -item.h].map(|dy| [(across, dy), (-across, dy)]);
+        let sides = [&[(0.0, -down), (0.0, down)], beside.as_flattened()].concat();
+        let areas = sides.into_iter().map(|(dx, dy)| Area {
+            at: Point {
+                x: within(item.at.x + dx, w + GAP, width - w - GAP),
+                y: within(item.at.y + dy, h, height - h),
+            },
+            w,
+            h,
+        });
+        areas.min_by_key(|area| self.cost(area)).unwrap_or(item)
+    }
 }
