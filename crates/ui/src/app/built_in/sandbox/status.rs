@@ -132,6 +132,9 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_replaced =
         Page::has_stopping_violation(run) || obstacle.is_some() && cluster.chosen().is_none();
     let outcome = (!is_replaced).then(|| {
+        if run.is_fresh() && !page.prepared().is_empty() && !page.is_manual() {
+            return html! { <p class="open">{ t!("Add or drag processes, and break things as it plays.") }</p> };
+        }
         let look = Look::new(setup, cluster).shortened(MAX_OUTCOME_VALUE_CHARS);
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
     });
