@@ -60,6 +60,14 @@ const inSandbox = scenario => async visit => {
   await visit.play(3_000);
 };
 
+/** Plays to the same moment of the run on every site, however long each pauses for its captions. */
+const midDuel = async (/** @type {Visit} */ visit) => {
+  await visit.paste(FIVE_ACCEPTORS);
+  await visit.play(0);
+  const slider = visit.page.getByRole('slider', { name: 'Position' });
+  for (let round = 0; round < 300 && Number(await slider.inputValue()) < 120; round += 1) await visit.wait(100);
+};
+
 /** @param {Visit} visit */
 async function liveCluster(visit) {
   await visit.open('?scenario=live-cluster&autoplay=false&speed=4');
@@ -151,7 +159,7 @@ async function moving(/** @type {Visit} */ visit) {
 }
 
 async function duel(/** @type {Visit} */ visit) {
-  await inSandbox(FIVE_ACCEPTORS)(visit);
+  await midDuel(visit);
   await visit.click('Pause');
 }
 
@@ -163,11 +171,9 @@ async function selected(/** @type {Visit} */ visit) {
 
 /** Picks a tool for faults. A site without that tool shows the selection, which has the same action. */
 const aiming = (/** @type {string} */ tool) => async (/** @type {Visit} */ visit) => {
-  await visit.paste(FIVE_ACCEPTORS);
+  await midDuel(visit);
   const hasTool = (await visit.page.getByRole('button', { name: tool, exact: true }).count()) > 0;
-  if (!hasTool) return selected(visit);
-  await visit.play(3_000);
-  return visit.click(tool);
+  return hasTool ? visit.click(tool) : selected(visit);
 };
 
 async function cutting(/** @type {Visit} */ visit) {
@@ -241,7 +247,7 @@ const TABLE = [
   ['rules', ['desktop', 'phone'], overDuel(visit => visit.panel('Rules'))],
   ['menu', ['desktop'], overDuel(visit => visit.click('More'))],
   ['share', ['desktop', 'phone-dark'], overDuel(visit => visit.click('Share'))],
-  ['five-acceptors', ['desktop', 'column-dark', 'phone', 'landscape'], inSandbox(FIVE_ACCEPTORS)],
+  ['five-acceptors', ['desktop', 'column-dark', 'phone', 'landscape'], midDuel],
   ['five-servers', ['desktop-dark', 'phone'], inSandbox(FIVE_SERVERS)],
   ['manual-delivery', ['desktop', 'phone-dark'], inSandbox(MANUAL)],
   ['by-broadcast', ['desktop', 'phone'], byBroadcast],
