@@ -1,10 +1,11 @@
 //! The time slider among the playback controls. The `Painter` moves its thumb between renderings.
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::base::t;
 use crate::simulation::Millis;
-use crate::view::geometry::px;
+use crate::view::geometry::{px, within};
 
 use super::painter::Painter;
 use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
@@ -16,6 +17,8 @@ const MAX_MARKS_ACROSS: u64 = 40;
 const MAX_MARKS_ON_PHONE: u64 = 11;
 /// The slider snaps to a mark from this fraction of its length away.
 const SNAPS_ACROSS: u64 = 80;
+/// The width of the slider's thumb in pixels, as in `transport.css`.
+const THUMB_WIDTH: f64 = 16.0;
 
 /// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
@@ -49,18 +52,23 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
     let marks = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ACROSS);
     let on_phone = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ON_PHONE);
-    let oninput = send_typed(dispatch, move |time| {
+    let seek = move |time: u64| {
         // Just before a mark, the slider seems to be on it, but its event has not happened yet.
-        let time: u64 = time.parse().ok()?;
         let is_near = |at: &&u64| (time..=time + (end.0 - start) / SNAPS_ACROSS).contains(at);
         // A time beyond the recorded events cannot be sought: the run has to be simulated up to it.
-        Some(Action::Time(
-            match Millis(*stops.iter().find(is_near).unwrap_or(&time)) {
-                time if time > played => TimeAction::RunTo(time),
-                time => TimeAction::Seek(time),
-            },
-        ))
-    });
+        Action::Time(match Millis(*stops.iter().find(is_near).unwrap_or(&time)) {
+            time if time > played => TimeAction::RunTo(time),
+            time => TimeAction::Seek(time),
+        })
+    };
+    let onpointermove = {
+        let seek = seek.clone();
+        sender(dispatch, move |event: PointerEvent| {
+            let offset = touched_share(&event)? * (end.0 - start) as f64;
+            Some(seek(start + offset.round() as u64))
+        })
+    };
+    let oninput = send_typed(dispatch, move |time| Some(seek(time.parse().ok()?)));
     let mark = |&(mark, at): &(Mark, Millis)| {
         let (class, sign) = match mark {
             Mark::Note => ("step", "•"),
@@ -89,9 +97,21 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                 { for marks.iter().map(mark) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
-                title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
+                title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onpointermove} {onkeydown} />
         </div>
     }
+}
+
+/// Returns how far along the slider a finger is, from 0 to 1. A browser's own slider ignores the first pixels of a touch
+/// drag, which can be many events.
+fn touched_share(event: &PointerEvent) -> Option<f64> {
+    if event.pointer_type() != "touch" {
+        return None;
+    }
+    let slider = event.target_dyn_into::<Element>()?;
+    let length = f64::from(slider.client_width()) - THUMB_WIDTH;
+    let x = f64::from(event.offset_x()) - THUMB_WIDTH / 2.0;
+    Some(within(x / length, 0.0, 1.0))
 }
 
 /// Draws the bands that have begun by `played`, below a slider that ends at `end`. `x` gives the position of a time, in
@@ -106,7 +126,7 @@ fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) ->
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="26" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="28" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
         })
     });
     bands.collect()
