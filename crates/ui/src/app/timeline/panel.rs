@@ -311,14 +311,8 @@ fn picture(
         &mut marks.map(|mark| (mark, &events[mark.event].fact)),
     );
     let (labels, outcomes) = strip.labels(Labels::Distinct);
-    // A translucent veil dims the future. Labels of past events are drawn on top of it, because they may extend into
-    // the dimmed area.
-    let outcomes = |is_past: bool| -> Html {
-        let those = outcomes
-            .iter()
-            .filter(|(event, _)| (*event < next) == is_past);
-        those.map(|(_, label)| markup(label)).collect()
-    };
+    // A label can extend to either side of the cursor, so it appears only once its event has happened.
+    let outcomes = outcomes.iter().filter(|(event, _)| *event < next);
     let pointed = gestures.lit.and_then(|id| find(diagram, id));
     // While an arrival is dragged, the line of its message follows.
     let pointed = pointed.map(|stroke| Stroke {
@@ -342,7 +336,6 @@ fn picture(
             { markup(&strip.arrowheads()) }
             <g class="light" {transform}>{ highlighted(run, diagram, &margin.order, pointed.as_ref(), why) }</g>
             { for labels.iter().map(markup) }
-            { outcomes(false) }
             { for cycle.map(|cycle| cycle_marker(cycle, &scale, lanes)) }
             { markup(&strip.crosses()) }
             { markup(&strip.marks()) }
@@ -351,7 +344,7 @@ fn picture(
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
                 <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
             </g>
-            { outcomes(true) }
+            { for outcomes.map(|(_, label)| markup(label)) }
             // Covers the lines that begin before the visible range, so that the names stay readable.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
             { branches::draw(run, &scale) }
