@@ -201,52 +201,6 @@ fn a_narrow_phone_has_one_row_of_playback_buttons() {
 }
 
 #[test]
-fn a_phones_slider_is_wide_and_follows_a_short_drag() {
-    browser_test(async |page| {
-        open_sandbox(&page, (390, 844), "Let me build").await;
-        press_repeatedly(&page, ".", 12).await;
-        let slider = "document.querySelector('.position')";
-        let width: f64 = page.eval(&format!("return {slider}.clientWidth")).await;
-        assert!(width > 350.0, "{width} px");
-        let from = page.center_of(".position").await;
-        page.tap(Pointer::Touch, from).await;
-        let tapped: f64 = page.eval(&format!("return {slider}.valueAsNumber")).await;
-        page.drag(Pointer::Touch, from, from.offset(-12.0, 0.0))
-            .await;
-        wait_for_js(
-            &page,
-            "the run is rewound",
-            &format!("{slider}.valueAsNumber < {tapped}"),
-        )
-        .await;
-    });
-}
-
-#[test]
-fn the_bar_of_a_selected_acceptor_hides_no_other_acceptor_or_proposer() {
-    browser_test(async |page| {
-        open_sandbox(&page, (1280, 800), "Let me build").await;
-        for role in ["acceptor", "acceptor", "proposer"] {
-            page.click_button(&format!("Add {role}")).await;
-        }
-        page.click_button("Step").await;
-        page.wait_for_animations().await;
-        page.tap(Pointer::Mouse, page.position_of("B").await).await;
-        page.button("Crash B").await;
-        let hidden: Vec<String> = page
-            .eval(
-                "const bar = document.querySelector('.popover').getBoundingClientRect();
-                return [...'ACDEPQ'].filter(name => {
-                    const card = document.querySelector(`[data-process=${name}] .outline`).getBoundingClientRect();
-                    return card.left < bar.right && bar.left < card.right && card.top < bar.bottom && bar.top < card.bottom;
-                })",
-            )
-            .await;
-        assert_eq!(hidden, [""; 0]);
-    });
-}
-
-#[test]
 fn the_reference_task_works_in_an_embed() {
     browser_test(async |page| {
         page.set_viewport(680, 900).await;

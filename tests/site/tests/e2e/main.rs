@@ -65,6 +65,7 @@ mod questions;
 mod quiz;
 mod released_figures;
 mod robustness;
+mod sandbox_room;
 mod saved_sessions;
 mod screen_reader;
 mod scripted_actions;

@@ -7,13 +7,14 @@ use super::message_list::in_flight;
 use super::possible::possible;
 use super::process_states::process_states;
 use super::settings::settings;
+use super::sheet::lower_sheet;
 use crate::app::browser::focus::{focus, focus_stage};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::storage::write;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Painter, PainterProps};
 use crate::app::stage::plans::plan_list;
-use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
+use crate::app::state::{Action, Dialog, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::Timeline;
 use crate::app::widgets::buttons::{close_button, press};
 use crate::app::widgets::calm::{calm, calm_if, throttled};
@@ -53,6 +54,13 @@ fn Panel(props: &PainterProps) -> Html {
     use_effect_with(page.panels.tab, move |tab| {
         if !is_first.replace(false) && PARTS.side.saves_panels {
             write(SAVED, tab.map_or("", Tab::name));
+        }
+    });
+    // Whatever the user opens from the list of scenarios must not start behind a sheet.
+    let lowering = dispatch.clone();
+    use_effect_with(page.dialog, move |&dialog| {
+        if dialog == Some(Dialog::Scenarios) {
+            lower_sheet(&lowering);
         }
     });
     // The model checker stays mounted as it was last shown, so that its search goes on and its result is kept.
