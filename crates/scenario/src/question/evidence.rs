@@ -91,7 +91,11 @@ pub(super) fn cause(scenario: &Scenario) -> String {
         .quorums()
         .is_ok_and(|quorums| quorums.apart().is_some())
     {
-        cause += " The quorums do not intersect.";
+        cause += if scenario.setup.protocol.has_ballots() {
+            " A quorum of promises can miss every member of a quorum of votes."
+        } else {
+            " The quorums do not intersect."
+        };
     }
     cause
 }
