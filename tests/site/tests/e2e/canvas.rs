@@ -466,6 +466,8 @@ fn a_typed_value_survives_a_reload_and_is_in_the_link() {
         page.reload().await;
         let typed = "document.querySelector('[aria-label=\"Value for Q\"]')?.value === 'dogs'";
         wait_for_js(&page, "the value is back", typed).await;
+        page.open("").await;
+        wait_for_js(&page, "the saved session has it too", typed).await;
         page.click_button("Share").await;
         let link = page.field("Link").await.value().await.unwrap().unwrap();
         page.clear_storage().await;

@@ -13,7 +13,7 @@ use super::session::autosave::use_autosave;
 use super::session::browser_history::{current_entry, use_browser_history};
 use super::session::progress::{Progress, seen};
 use super::session::storage::{load_in_background, load_session};
-use super::session::tab_session;
+use super::session::{drafts, tab_session};
 use super::shell::front_page::{is_open, show_front, use_front};
 use super::test_me::{requested_test, test_dialog};
 use super::trace_check::trace_dialog;
@@ -121,7 +121,7 @@ pub fn open(wanted: &Wanted) -> Page {
         }
         previous => {
             let saved = wanted.keeps.then(load_session).flatten();
-            let drafts = previous.as_ref().map(tab_session::previous_drafts);
+            let drafts = previous.as_ref().map(drafts::of_previous_page);
             let saved = match previous.filter(|_| wanted.keeps) {
                 Some(previous) => Some(with_last_seen(saved, previous)),
                 None => saved,
@@ -151,7 +151,7 @@ pub fn open(wanted: &Wanted) -> Page {
         page.resume_exercise();
     }
     restore_panels(&mut page);
-    tab_session::restore_drafts(&mut page);
+    drafts::restore(&mut page, wanted.keeps && wanted.link.is_none());
     tab_session::restore_checked_run(&mut page);
     tab_session::finish_opening();
     // If `www/start` has opened the front page before the WebAssembly loaded, stay on it.

@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::save_session::{save_session, watch_other_tabs};
-use super::tab_session;
+use super::{drafts, tab_session};
 use crate::app::browser::dom::{fragment, is_framed, on_window, root, set_on_root};
 use crate::app::state::Page;
 use crate::view::address::Wanted;
@@ -35,7 +35,6 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     let save: Rc<dyn Fn()> = {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
-            tab_session::save_drafts(&latest.borrow());
             tab_session::save_checked_run(&latest.borrow());
             // A pending timer means that there are unsaved changes.
             let has_changed = waiting.borrow_mut().take().is_some();
@@ -46,6 +45,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
             if has_changed {
                 save_session(&page, &dispatch);
             }
+            drafts::save(&page, has_changed || on && !has_link);
             if !on || has_link {
                 tab_session::save(&page, &wanted.scenario.id, has_link);
             }

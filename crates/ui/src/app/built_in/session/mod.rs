@@ -3,6 +3,7 @@
 pub mod autosave;
 pub mod browser_history;
 pub mod comparison_url;
+pub mod drafts;
 pub mod progress;
 pub mod save_session;
 pub mod storage;

@@ -14,8 +14,6 @@ use crate::app::state::{Page, Runs};
 const KEY: &str = "paxos-tab-session";
 /// The storage key of a hash of the session that this tab last saved in local storage.
 const OWN: &str = "paxos-tab-saved";
-/// The storage key of the values that are typed but not proposed.
-const DRAFTS: &str = "paxos-tab-drafts";
 /// The storage key of the number of the run whose counterexample is shown.
 const CHECKED: &str = "paxos-tab-checked";
 /// The storage key that is set from a navigation until its page has opened.
@@ -23,7 +21,7 @@ const OPENING: &str = "paxos-tab-opening";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
 
-fn storage() -> Option<Storage> {
+pub(super) fn storage() -> Option<Storage> {
     tab_storage().filter(|_| !is_framed())
 }
 
@@ -96,37 +94,4 @@ fn has(key: &str) -> bool {
 fn reloaded() -> Option<f64> {
     let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
     number(&navigation, "type").filter(|&kind| kind == RELOAD)
-}
-
-/// Saves the values that are typed but not proposed, one line per process.
-pub fn save_drafts(page: &Page) {
-    let lines: String = page
-        .scenario()
-        .setup
-        .ids()
-        .flat_map(|id| [page.draft(id), "\n"])
-        .collect();
-    let _ = storage().map(|storage| storage.set_item(DRAFTS, &lines));
-}
-
-/// Restores the typed values after a reload.
-pub fn restore_drafts(page: &mut Page) {
-    let ids = page.scenario().setup.ids().collect::<Vec<_>>();
-    for (id, text) in ids.into_iter().zip(saved_drafts()) {
-        if is_reload() && !text.is_empty() {
-            page.set_draft(id, text);
-        }
-    }
-}
-
-/// Returns the values that were typed on this tab's previous page, by process name. `previous` is that page's session.
-pub fn previous_drafts(previous: &Session) -> Vec<(std::sync::Arc<str>, String)> {
-    let processes = previous.run().scenario().setup.processes.iter();
-    let names = processes.map(|spec| spec.name.clone());
-    names.zip(saved_drafts()).collect()
-}
-
-fn saved_drafts() -> Vec<String> {
-    let lines = storage().and_then(|storage| storage.get_item(DRAFTS).ok()?);
-    lines.unwrap_or_default().lines().map(Into::into).collect()
 }
