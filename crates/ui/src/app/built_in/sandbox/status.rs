@@ -132,8 +132,8 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_replaced =
         Page::has_stopping_violation(run) || obstacle.is_some() && cluster.chosen().is_none();
     let outcome = (!is_replaced).then(|| {
-        if run.is_fresh() && !page.prepared().is_empty() && !page.is_manual() {
-            return html! { <p class="open">{ t!("Add or drag processes, and break things as it plays.") }</p> };
+        if let Some(hint) = opening_hint(page, run) {
+            return html! { <p class="open">{ hint }</p> };
         }
         let look = Look::new(setup, cluster).shortened(MAX_OUTCOME_VALUE_CHARS);
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
@@ -150,6 +150,18 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             <div class="caption">{ caption }</div>
             <div class="outcome">{ outcome }{ violation_sign(cluster) }{ obstacle }<div class="moves" aria-live="off">{ suggestions(dispatch, advice.moves) }</div></div>
         </div>
+    }
+}
+
+/// Returns what else the user can do while the caption asks for the first press of Play.
+fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
+    if !run.is_fresh() || page.is_manual() {
+        return None;
+    }
+    match page.prepared().len() {
+        0 => None,
+        1 => Some(t!("Add or drag processes, and break things as it plays.")),
+        _ => Some(t!("Enter in a field does that too; Propose starts just one.")),
     }
 }
 
