@@ -140,10 +140,11 @@ fn step(
     if let Some((done, _)) = differ.filter(|(done, _)| done.fact != step.fact) {
         text += &format!(" {}", says(done));
     }
-    if !missed.is_empty() {
+    // The note on a step that a broken rule affects is long enough without the losses.
+    if !missed.is_empty() && differ.is_none() {
         let acceptors = names.list(&missed);
         text += &format!(
-            " The network loses what it sends to {}.",
+            " The network will not deliver that to {}.",
             with_references(scenario, &acceptors)
         );
     }
@@ -232,9 +233,9 @@ mod tests {
     #[test]
     fn a_step_names_the_acceptors_that_its_broadcast_never_reaches() {
         let described = described(Mutation::OwnValueAlways);
-        let first = "to every acceptor. The network loses what it sends to C.";
+        let first = "to every acceptor. The network will not deliver that to C.";
         assert!(described[1].ends_with(first), "{described:#?}");
-        assert!(!described[2].contains("loses"), "{described:#?}");
+        assert!(!described[2].contains("not deliver"), "{described:#?}");
     }
 
     #[test]
