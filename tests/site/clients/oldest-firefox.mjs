@@ -47,12 +47,11 @@ test('the oldest Firefox', async t => {
 
   await t.test('lays out the page by :has()', async () => {
     await open('?scenario=hello');
-    assert.equal(await style('#playground', 'minHeight'), '340px');
+    assert.equal(await style('.legend', 'minHeight'), '28px');
   });
 
   await t.test('runs the model checker in a worker', async () => {
     await open('?scenario=duel');
-    await press('More');
     await press('Check every schedule');
     await press('Check');
     const ended = `document.querySelector("[data-check]:not([data-check=idle], [data-check=running])")?.dataset.check`;
