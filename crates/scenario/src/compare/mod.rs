@@ -37,6 +37,9 @@ pub use differing::differing;
 pub use divergence::Parting;
 pub use outcome::Standing;
 
+/// A time after every scenario's end.
+const NO_END: Millis = Millis(u64::MAX);
+
 /// One of the two runs of a [`Comparison`].
 #[derive(Clone, Debug)]
 pub struct Side<P: Protocol = Any> {
@@ -52,15 +55,21 @@ pub struct Side<P: Protocol = Any> {
 impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
-        Self::within(run, name, title, limits::LINK_EVENTS)
+        Self::until(run, name, title, NO_END)
     }
 
-    /// Like [`Side::new`], but stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
+    /// Like [`Side::new`], but simulates no event after `end`.
+    #[doc(hidden)]
+    pub fn until(run: Run<P>, name: String, title: String, end: Millis) -> Self {
+        // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
+        Self::within(run, name, title, end, limits::LINK_EVENTS)
+    }
+
+    /// Like [`Side::until`], but also stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
     /// replay: the number of events, plus a surcharge for expensive operations.
-    fn within(mut run: Run<P>, name: String, title: String, max_work: u64) -> Self {
+    fn within(mut run: Run<P>, name: String, title: String, end: Millis, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
-        let until = run.scenario().until;
+        let until = run.scenario().until.min(end);
         let max_work = run.work() + run.affordable(max_work);
         while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step()
         {
@@ -172,8 +181,20 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(intact, t!("With the rule").into(), with.into(), max_work),
-                Side::within(broken, t!("Without it").into(), without.into(), max_work),
+                Side::within(
+                    intact,
+                    t!("With the rule").into(),
+                    with.into(),
+                    NO_END,
+                    max_work,
+                ),
+                Side::within(
+                    broken,
+                    t!("Without it").into(),
+                    without.into(),
+                    NO_END,
+                    max_work,
+                ),
             ])
         })
     }

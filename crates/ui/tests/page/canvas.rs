@@ -476,3 +476,21 @@ fn a_log_without_commands_asks_for_one_and_does_not_offer_the_no_op() {
     );
     assert!(advice.moves.is_empty());
 }
+
+#[test]
+fn a_branch_that_retries_forever_does_not_stretch_a_comparison() {
+    let mut user = prepared();
+    user.play();
+    user.settle();
+    let decided = user.run().end().time;
+    user.act(Action::Time(TimeAction::Seek(Millis(1))));
+    for name in ["A", "B", "C"] {
+        user.crash(name);
+    }
+    user.act(Action::Compare(CompareAction::Automatic));
+    let end = user.page.side_by_side().unwrap().comparison.end;
+    assert!(
+        decided <= end && end <= decided.max(Millis(2_001)),
+        "{end:?}"
+    );
+}

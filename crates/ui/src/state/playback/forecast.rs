@@ -152,7 +152,7 @@ impl ForecastCache {
 
 impl Forecast {
     /// Computes the forecast by simulating a copy of the shown branch to its end.
-    fn of(run: &Run, includes_manual: bool) -> Self {
+    pub(in crate::state) fn of(run: &Run, includes_manual: bool) -> Self {
         let mut ahead = run.clone();
         let scenario = run.scenario();
         // With clients that keep sending commands and no script, the run has no end to simulate to.

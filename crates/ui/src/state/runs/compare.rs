@@ -21,8 +21,8 @@ use crate::view::title::of_branch;
 
 use crate::state::edition::has_tools;
 use crate::state::{
-    Action, BranchRef, CompareAction, Comparing, Dialog, DialogAction, Mode, Page, Screen,
-    SideBySide, TimeAction,
+    Action, BranchRef, CompareAction, Comparing, Dialog, DialogAction, Forecast, Mode, Page,
+    Screen, SideBySide, TimeAction,
 };
 
 /// The number of other branches and runs that are tried in search of one that differs.
@@ -52,16 +52,28 @@ pub fn branch_name(session: &Session, run: &Run, branch: &Branch) -> String {
     }
 }
 
-/// Returns a branch of the session as one side of a comparison, if the branch still exists.
-fn side(session: &Session, (run, branch): BranchRef) -> Option<Side> {
-    let mut run = session.get(run)?.clone();
-    run.switch(branch).ok()?;
-    let name = branch_name(session, &run, run.branch());
-    let title = match session.runs().len() {
-        1 => String::new(),
-        _ => run.scenario().shown_title(),
-    };
-    Some(Side::new(run, name, title))
+/// Compares two branches of the session, if both still exist. It ends where the longer of their sliders does, so that a
+/// branch that retries forever does not crowd out the other.
+fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparison> {
+    let [one, other] = branches.map(|(run, branch)| {
+        let mut run = session.get(run)?.clone();
+        run.switch(branch).ok().and(Some(run))
+    });
+    let runs = [one?, other?];
+    let [one, other] = runs
+        .each_ref()
+        .map(|run| match run.scenario().setup.workload {
+            Some(_) => run.scenario().until,
+            None => Forecast::of(run, true).end.max(run.end().time),
+        });
+    Some(Comparison::new(runs.map(|run| {
+        let name = branch_name(session, &run, run.branch());
+        let title = match session.runs().len() {
+            1 => String::new(),
+            _ => run.scenario().shown_title(),
+        };
+        Side::until(run, name, title, one.max(other))
+    })))
 }
 
 /// Returns the time of the next recorded step. A compared run is never simulated beyond its recorded end.
@@ -149,15 +161,9 @@ impl Page {
             let others = branches
                 .chain(runs.map(shown_branch))
                 .filter(|other| *other != shown);
-            let compare = |other| {
-                Some(Comparison::new([
-                    side(&session, other)?,
-                    side(&session, shown)?,
-                ]))
-            };
             others
                 .take(MAX_CANDIDATES)
-                .filter_map(compare)
+                .filter_map(|other| comparison_of(&session, [other, shown]))
                 .find(|both| both.parting.is_some())
         };
         match differing {
@@ -167,10 +173,10 @@ impl Page {
     }
 
     pub(in crate::state) fn compare_branches(&mut self, branches: [BranchRef; 2]) {
-        let sides = branches.map(|branch| side(&self.session.borrow(), branch));
+        let comparison = comparison_of(&self.session.borrow(), branches);
         // Either branch may have been deleted in the meantime.
-        if let [Some(one), Some(other)] = sides {
-            self.show_comparison(Comparison::new([one, other]), None);
+        if let Some(comparison) = comparison {
+            self.show_comparison(comparison, None);
         }
     }
 

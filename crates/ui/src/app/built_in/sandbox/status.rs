@@ -161,7 +161,9 @@ fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
     match page.prepared().len() {
         0 => None,
         1 => Some(t!("Add or drag processes, and break things as it plays.")),
-        _ => Some(t!("Enter in a field does that too; Propose starts just one.")),
+        _ => Some(t!(
+            "Enter in a field does that too; Propose starts just one."
+        )),
     }
 }
 
