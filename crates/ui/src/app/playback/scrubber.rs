@@ -27,16 +27,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let now = Millis(page.time.instant.get() as u64);
     let played = run.end().time.max(now);
     let end = forecast.end.max(played).max(Millis(1));
-    // The arrows step between events.
-    let onkeydown = sender(dispatch, |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
-            "ArrowRight" | "ArrowUp" => TimeAction::Step,
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(Action::Time(action))
-    });
+    let onkeydown = sender(dispatch, step_by_arrow);
     // In an embedded page, the slider starts where the run's author has trimmed it.
     let start = run.stops().start.filter(|_| page.embed.is_some());
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
@@ -100,6 +91,17 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                 title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onpointermove} {onkeydown} />
         </div>
     }
+}
+
+/// Returns the step between events that an arrow key stands for.
+fn step_by_arrow(event: KeyboardEvent) -> Option<Action> {
+    let action = match event.key().as_str() {
+        "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
+        "ArrowRight" | "ArrowUp" => TimeAction::Step,
+        _ => return None,
+    };
+    event.prevent_default();
+    Some(Action::Time(action))
 }
 
 /// Returns how far along the slider a finger is, from 0 to 1. A browser's own slider ignores the first pixels of a touch
