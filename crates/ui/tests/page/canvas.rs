@@ -458,6 +458,10 @@ fn a_learner_that_joins_after_the_decision_is_offered_another_ballot() {
     )));
     user.play();
     user.add(Roles::LEARNER);
+    let next = user
+        .page
+        .next_toward_conflict(&user.run(), &user.page.advice());
+    assert!(next.is_none(), "a second button would hide the value");
     assert_eq!(follow_advice(&mut user), "Have P propose again");
     user.settle();
     assert_eq!(user.learned().as_deref(), Some("pizza"));

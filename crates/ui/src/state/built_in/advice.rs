@@ -43,8 +43,9 @@ impl Page {
     /// skip to where this run does.
     pub fn next_toward_conflict(&self, run: &Run, advice: &Advice) -> Option<(String, Action)> {
         let (setup, cluster) = (&run.scenario().setup, run.cluster());
-        // The status of a log needs the room of a second button.
-        let room = if setup.protocol.has_log() { 1 } else { 2 };
+        // The status of a log, or a chosen value, needs the room of a second button.
+        let is_long = setup.protocol.has_log() || cluster.chosen().is_some();
+        let room = if is_long { 1 } else { 2 };
         if advice.moves.len() >= room
             || matches!(
                 advice.obstacle,

@@ -289,7 +289,7 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote) -> Html {
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
-            <span class="brief">{ text }{ with_space("") }{ next }</span>
+            <span class="brief">{ text }{ with_space("") }<span class="learners">{ next }</span></span>
         </p>
     }
 }
