@@ -5,7 +5,7 @@ use paxos_scenario::history::Run;
 use paxos_sim::base::ProcessId;
 use paxos_sim::protocol::Mutation;
 use paxos_sim::protocol::ProtocolName;
-use paxos_sim::simulation::{Command, Names, Roles};
+use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DeliveryAction, Mode, OpenAction, Screen, StageItem,
     TimeAction, ViewAction,
@@ -82,6 +82,25 @@ fn chaos_is_recorded_like_the_users_own_commands() {
         user.wait(3_000);
         assert_eq!(user.run().commands().count(), count);
     }
+}
+
+#[test]
+fn skipping_ahead_meets_the_same_faults_as_playing() {
+    let end = Millis(1_000);
+    let [mut playing, mut skipping] = [(); 2].map(|()| User::open("speed=16"));
+    playing.edit(ClusterAction::SetChaos(true));
+    playing.wait_until("the end has passed", |user| {
+        user.run().cluster().now() > end
+    });
+    skipping.edit(ClusterAction::SetChaos(true));
+    skipping.act(Action::Time(TimeAction::RunTo(end)));
+    let [played, skipped] = [playing, skipping].map(|user| {
+        let run = user.run();
+        let commands = run.commands().filter(|(at, _)| at.time <= end);
+        Vec::from_iter(commands.map(|(at, command)| (at.time, command.clone())))
+    });
+    assert!(played.len() > 2, "{played:?}");
+    assert_eq!(skipped, played);
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Chaos mode: whenever playback runs past the recorded end of a run, the page injects random faults as if the user had
-//! given those commands.
+//! Chaos mode: whenever playback or the slider passes the recorded end of a run, the page injects random faults as if
+//! the user had given those commands.
 
 use crate::base::t;
 use crate::history::Run;

@@ -38,6 +38,18 @@ fn play_on(run: &mut Run, time: Millis, room: u64) -> bool {
     true
 }
 
+/// Simulates from the end of the branch through the last fault that chaos would inject by `time`.
+fn inject_until(run: &mut Run, time: Millis, room: u64) {
+    run.seek_event(usize::MAX);
+    loop {
+        let at = run.cluster().next_fault_at();
+        if at > time || !play_on(run, at, room) || run.is_waiting() || violation(run).is_some() {
+            return;
+        }
+        inject(run, at);
+    }
+}
+
 /// Seeks to `time`, simulating what is not recorded yet. Without a workload, stops at the scenario's end.
 fn run_to(run: &mut Run, time: Millis, room: u64) {
     if run.end().time >= time {
@@ -94,7 +106,11 @@ impl Page {
             TimeAction::RunTo(time) => {
                 let before = length(&self.run());
                 let room = room(&self.session.borrow());
+                let has_chaos = self.has_chaos(&self.run());
                 self.seek_with(|run| {
+                    if has_chaos {
+                        inject_until(run, time, room);
+                    }
                     play_on(run, time, room);
                     match run.next_due() {
                         Some(due) if due > time => run_to(run, time, room),
@@ -102,6 +118,7 @@ impl Page {
                         _ => run.seek(time),
                     }
                 });
+                self.stop_chaos_at_violation();
                 // Show a notice if either limit stopped the run early.
                 self.notify_if_long(before);
                 self.is_full();
