@@ -26,7 +26,7 @@ use crate::state::{Editing, Lessons, Mode, Page, Runs, Timing};
 pub(in crate::state) struct Change {
     /// A sentence that says what changed.
     pub(in crate::state) why: String,
-    /// Why the change cannot be made within the current run.
+    /// Why the change cannot be made within the current run, or empty if the notice has no room for that.
     pub(in crate::state) because: &'static str,
 }
 
@@ -117,7 +117,11 @@ impl Page {
         {
             // Screen readers announce the notice, so clear the live region, which would repeat it.
             self.feedback.live_region = "".into();
-            let consequence = t!("{reason}, so this is a new run.", reason = because);
+            let consequence = if because.is_empty() {
+                t!("This is a new run.").into()
+            } else {
+                t!("{reason}, so this is a new run.", reason = because)
+            };
             let back = if had_branches {
                 t!("Undo brings back the old branches.")
             } else {
@@ -252,7 +256,7 @@ impl Page {
             true => t!("“{rule}” is on."),
             false => t!("“{rule}” is off."),
         };
-        self.begin_repeated(scenario, why, t!("Rules are fixed within a run"));
+        self.begin_repeated(scenario, why, "");
     }
 
     /// Repeats the run with other settings for membership changes and leases.
