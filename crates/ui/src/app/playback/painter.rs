@@ -220,8 +220,8 @@ impl Painter {
             };
             let Some(at) = at else { return };
             child.put(at);
-            // A moving marker passes behind a label, whatever the order of their nodes.
-            let marker = Area { at, w: 1.0, h: 1.0 };
+            // A moving marker fades while it touches a label, whatever the order of their nodes.
+            let marker = Area { at, w: 7.0, h: 7.0 };
             let covers = |(_, label): &(usize, Label)| marker.covers(&label.area) > 0.0;
             let is_behind = !still && label.is_none() && shown.iter().any(covers);
             child.behind.set(&child.node, is_behind);
