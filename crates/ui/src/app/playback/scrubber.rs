@@ -128,7 +128,7 @@ fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) ->
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="28" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="27" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
         })
     });
     bands.collect()
