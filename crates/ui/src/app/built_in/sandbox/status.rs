@@ -289,7 +289,7 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote) -> Html {
     html! {
         <p class="chosen">
             <span class="mark" aria-hidden="true">{ "◆" }</span>
-            <span class="brief">{ text }{ with_space("") }<span class="learners">{ next }</span></span>
+            <span class="brief"><span>{ text }</span>{ with_space("") }<span>{ next }</span></span>
         </p>
     }
 }
