@@ -9,8 +9,8 @@ use paxos_scenario::scenario::text::SERVER;
 use paxos_sim::base::Value;
 use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, Runs, StageItem, TimeAction, Tool,
-    ViewAction,
+    Action, ClusterAction, CompareAction, Mode, OpenAction, Runs, Screen, StageItem, TimeAction,
+    Tool, ViewAction,
 };
 use paxos_view::view::arrange::arranged;
 use paxos_view::view::narration::narrate;
@@ -379,6 +379,11 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
     assert_eq!(user.page.checked_run(), Some(checked));
     let [p, q] = ["P", "Q"].map(|name| user.page.places()[usize::from(user.id(name).0)]);
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
+    let mut reader = User::open("");
+    reader.act(Action::Open(OpenAction::Link(user.run().to_link())));
+    let mut page = (*reader.page).clone();
+    page.choose_screen_for_link(1280.0);
+    assert_eq!(page.screen, Screen::Lesson, "its link opens as it does");
     user.act(Action::History(HistoryAction::ShowRun(checked)));
     assert!(user.page.lesson().is_none());
 }
