@@ -26,7 +26,7 @@ mod outcome;
 mod rule;
 
 use crate::base::t;
-use crate::history::Run;
+use crate::history::{Events, Run};
 use crate::protocol::{Any, AnyMutation, Mutation, Protocol};
 use crate::scenario::limits;
 use crate::simulation::{Millis, SetupError};
@@ -36,9 +36,6 @@ use outcome::Outcome;
 pub use differing::differing;
 pub use divergence::Parting;
 pub use outcome::Standing;
-
-/// A time after every scenario's end.
-const NO_END: Millis = Millis(u64::MAX);
 
 /// One of the two runs of a [`Comparison`].
 #[derive(Clone, Debug)]
@@ -55,21 +52,15 @@ pub struct Side<P: Protocol = Any> {
 impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        Self::until(run, name, title, NO_END)
-    }
-
-    /// Like [`Side::new`], but simulates no event after `end`.
-    #[doc(hidden)]
-    pub fn until(run: Run<P>, name: String, title: String, end: Millis) -> Self {
         // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
-        Self::within(run, name, title, end, limits::LINK_EVENTS)
+        Self::within(run, name, title, limits::LINK_EVENTS)
     }
 
-    /// Like [`Side::until`], but also stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
+    /// Like [`Side::new`], but stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
     /// replay: the number of events, plus a surcharge for expensive operations.
-    fn within(mut run: Run<P>, name: String, title: String, end: Millis, max_work: u64) -> Self {
+    fn within(mut run: Run<P>, name: String, title: String, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
-        let until = run.scenario().until.min(end);
+        let until = run.scenario().until;
         let max_work = run.work() + run.affordable(max_work);
         while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step()
         {
@@ -87,10 +78,19 @@ impl<P: Protocol + 'static> Side<P> {
         self.outcome.after(events)
     }
 
-    /// Returns the time of the last recorded event.
-    fn end(&self) -> Millis {
-        let last = self.run.recorded().last();
-        last.map_or(Millis(0), |event| event.at)
+    /// Returns the events up to the end of the comparison.
+    #[doc(hidden)]
+    pub fn events(&self) -> Events<'_, P> {
+        self.run.recorded().range(0..self.outcome.events)
+    }
+
+    /// Returns how far this side is worth showing, if the runs diverge at `parting`.
+    fn end(&self, parting: Millis) -> Millis {
+        let recorded = self.run.recorded();
+        let last = recorded.last().map_or(Millis(0), |event| event.at);
+        let last_change = self.outcome.last_change().map(|index| recorded[index].at);
+        let key_moment = last_change.unwrap_or_default().max(parting);
+        last.min(self.run.horizon(key_moment))
     }
 }
 
@@ -106,16 +106,23 @@ pub struct Comparison<P: Protocol = Any> {
     pub any_rule: Option<AnyMutation>,
     /// The point where the runs diverge, or `None` if they have the same events.
     pub parting: Option<Parting>,
-    /// The time of the last event in either run.
+    /// The time of the last event in either run. A run that retries forever counts only until shortly after its last
+    /// command or result, so that it does not crowd out the other.
     pub end: Millis,
 }
 
 impl<P: Protocol + 'static> Comparison<P> {
     /// Compares two runs, or two branches of one run.
-    pub fn new(sides: [Side<P>; 2]) -> Self {
-        let end = sides[0].end().max(sides[1].end());
+    pub fn new(mut sides: [Side<P>; 2]) -> Self {
+        let parting = Parting::of(&sides[0].run, &sides[1].run);
+        let parts_at = parting.as_ref().map_or(Millis(0), |parting| parting.at);
+        let end = sides[0].end(parts_at).max(sides[1].end(parts_at));
+        for side in &mut sides {
+            let recorded = side.run.recorded().iter();
+            side.outcome.events = recorded.take_while(|event| event.at <= end).count();
+        }
         Self {
-            parting: Parting::of(&sides[0].run, &sides[1].run),
+            parting,
             sides,
             rule: None,
             any_rule: None,
@@ -181,20 +188,8 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(
-                    intact,
-                    t!("With the rule").into(),
-                    with.into(),
-                    NO_END,
-                    max_work,
-                ),
-                Side::within(
-                    broken,
-                    t!("Without it").into(),
-                    without.into(),
-                    NO_END,
-                    max_work,
-                ),
+                Side::within(intact, t!("With the rule").into(), with.into(), max_work),
+                Side::within(broken, t!("Without it").into(), without.into(), max_work),
             ])
         })
     }

@@ -27,8 +27,8 @@ pub struct Outcome {
     slots: Vec<usize>,
     /// Each violated invariant, with the index of its event.
     broken: Vec<(usize, Invariant)>,
-    /// The number of events in the whole run.
-    events: usize,
+    /// The number of events up to the end of the comparison.
+    pub events: usize,
 }
 
 impl Outcome {
@@ -54,6 +54,12 @@ impl Outcome {
             broken,
             events: run.recorded().len(),
         }
+    }
+
+    /// Returns the index of the last event that chose a value or violated an invariant.
+    pub fn last_change(&self) -> Option<usize> {
+        let choice = self.choices.last().map(|(index, ..)| *index);
+        choice.max(self.broken.last().map(|(index, _)| *index))
     }
 
     /// Returns the outcome after the first `events` events.

@@ -44,6 +44,29 @@ fn at(comparison: &Comparison, time: Millis) -> [Vec<String>; 2] {
 }
 
 #[test]
+fn a_comparison_by_rule_ends_soon_after_its_runs_stall() {
+    let mut run = started("rough-network");
+    for name in ["A", "B", "C"] {
+        let process = run.scenario().setup.id_of(name).unwrap();
+        run.apply(Command::Crash {
+            process,
+            amnesia: Amnesia::default(),
+        });
+    }
+    let last = run.scenario().script.last().unwrap().0;
+    let comparison = Comparison::of_rule(&run, Mutation::OwnValueAlways).unwrap();
+    assert_eq!(comparison.end, last.after(Millis(2_000)));
+    for side in &comparison.sides {
+        assert!(side.run.end().time > comparison.end);
+        assert!(side.events().iter().all(|event| event.at <= comparison.end));
+        assert_eq!(
+            side.standing(side.events().len()).says,
+            "No value is chosen."
+        );
+    }
+}
+
+#[test]
 fn with_the_rule_one_value_is_chosen_and_without_it_two() {
     for (id, rule) in [
         ("accept-ignores-promise", Mutation::AcceptIgnoresPromise),

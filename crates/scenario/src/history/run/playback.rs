@@ -12,6 +12,9 @@ use crate::simulation::Millis;
 
 use super::{Position, Run};
 
+/// A run that makes no progress is shown for this many milliseconds, or for four retry timeouts if that is longer.
+const STALL: u64 = 2_000;
+
 /// Returns the position of a stop, assuming that the user has not changed the run.
 fn moment(beat: &Beat) -> Position {
     Position {
@@ -26,6 +29,21 @@ impl<P: Protocol + 'static> Run<P> {
     /// The first call simulates the scenario up to its last note.
     pub fn story(&self) -> &Arc<Story> {
         &self.stops().story
+    }
+
+    /// Returns how far a recording is worth showing, if its last key moment is at `key_moment`. A run that has
+    /// terminated at the cursor is shown whole. Any other is cut shortly after that moment or its last command.
+    #[doc(hidden)]
+    pub fn horizon(&self, key_moment: Millis) -> Millis {
+        let end = self.end().time.max(key_moment);
+        if self.cluster.next_due().is_none() {
+            return end;
+        }
+        let commands = self.commands().map(|(at, _)| at.time);
+        let script = self.scenario.script.iter().map(|(at, _)| *at);
+        let last = commands.chain(script).fold(key_moment, Millis::max);
+        let timeout = self.scenario.setup.retry.timeout;
+        end.min(last.after(Millis(STALL.max(timeout.0.saturating_mul(4)))))
     }
 
     /// Returns the stops, in order.

@@ -37,8 +37,7 @@ const MAX_MARKS: usize = 150;
 
 /// Draws the diagram. It does not depend on the displayed time.
 pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
-    let diagrams =
-        (comparison.sides.each_ref()).map(|side| Diagram::of_events(side.run.recorded()));
+    let diagrams = (comparison.sides.each_ref()).map(|side| Diagram::of_events(side.events()));
     let orders = (comparison.sides.each_ref()).map(|side| Lanes::of(&side.run.scenario().setup));
     let same = match &comparison.parting {
         Some(parting) => parting.event,

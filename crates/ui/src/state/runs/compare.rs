@@ -21,8 +21,8 @@ use crate::view::title::of_branch;
 
 use crate::state::edition::has_tools;
 use crate::state::{
-    Action, BranchRef, CompareAction, Comparing, Dialog, DialogAction, Forecast, Mode, Page,
-    Screen, SideBySide, TimeAction,
+    Action, BranchRef, CompareAction, Comparing, Dialog, DialogAction, Mode, Page, Screen,
+    SideBySide, TimeAction,
 };
 
 /// The number of other branches and runs that are tried in search of one that differs.
@@ -52,28 +52,19 @@ pub fn branch_name(session: &Session, run: &Run, branch: &Branch) -> String {
     }
 }
 
-/// Compares two branches of the session, if both still exist. It ends where the longer of their sliders does, so that a
-/// branch that retries forever does not crowd out the other.
+/// Compares two branches of the session, if both still exist.
 fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparison> {
     let [one, other] = branches.map(|(run, branch)| {
         let mut run = session.get(run)?.clone();
-        run.switch(branch).ok().and(Some(run))
-    });
-    let runs = [one?, other?];
-    let [one, other] = runs
-        .each_ref()
-        .map(|run| match run.scenario().setup.workload {
-            Some(_) => run.scenario().until,
-            None => Forecast::of(run, true).end.max(run.end().time),
-        });
-    Some(Comparison::new(runs.map(|run| {
+        run.switch(branch).ok()?;
         let name = branch_name(session, &run, run.branch());
         let title = match session.runs().len() {
             1 => String::new(),
             _ => run.scenario().shown_title(),
         };
-        Side::until(run, name, title, one.max(other))
-    })))
+        Some(Side::new(run, name, title))
+    });
+    Some(Comparison::new([one?, other?]))
 }
 
 /// Returns the time of the next recorded step. A compared run is never simulated beyond its recorded end.
