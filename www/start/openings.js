@@ -8,7 +8,7 @@ import { settleFont } from './look.js';
 /** @typedef {ReturnType<typeof import('../opening.js').show>} Shown */
 
 /** The parameters that make the app start on another screen, or with an error. */
-const OTHER_SCREENS = ['embed', 'goal', 'compare', 'present', 'predict', 'test', 'view'];
+const OTHER_SCREENS = ['embed', 'goal', 'compare', 'lesson', 'present', 'predict', 'test', 'view'];
 /** The app does not wait for its opening longer than this, in milliseconds. */
 const PATIENCE = 4_000;
 

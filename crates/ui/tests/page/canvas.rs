@@ -382,7 +382,9 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
     let mut reader = User::open("");
     reader.act(Action::Open(OpenAction::Link(user.run().to_link())));
     let mut page = (*reader.page).clone();
-    page.choose_screen_for_link(1280.0);
+    page.choose_screen_for_link(false, 1280.0);
+    assert_eq!(page.screen, Screen::Build);
+    page.choose_screen_for_link(true, 1280.0);
     assert_eq!(page.screen, Screen::Lesson, "its link opens as it does");
     user.act(Action::History(HistoryAction::ShowRun(checked)));
     assert!(user.page.lesson().is_none());

@@ -46,6 +46,7 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
         return Err((why.to_string(), name, text));
     }
     Ok(match page.challenge_id() {
+        "" if page.screen == Screen::Lesson => format!("?lesson#{link}"),
         "" => format!("#{link}"),
         id => format!("?goal={id}#{link}"),
     })

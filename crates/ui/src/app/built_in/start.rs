@@ -17,7 +17,9 @@ use super::session::{drafts, tab_session};
 use super::shell::front_page::{is_open, show_front, use_front};
 use super::test_me::{requested_test, test_dialog};
 use super::trace_check::trace_dialog;
-use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion, window_size};
+use crate::app::browser::dom::{
+    fragment, on_window, parameters, prefers_reduced_motion, window_size,
+};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::log_table::use_table_place;
@@ -130,7 +132,8 @@ pub fn open(wanted: &Wanted) -> Page {
             page.set_left_drafts(drafts.unwrap_or_default());
             if !wanted.keeps || wanted.link.is_some() {
                 let (width, _) = window_size();
-                page.choose_screen_for_link(width);
+                let was_lesson = parameters().iter().any(|(name, _)| name == "lesson");
+                page.choose_screen_for_link(was_lesson, width);
             }
             // Return to the screen of the browser's history entry, unless the URL's parameters request something else,
             // in which case `keeps` is false.

@@ -15,7 +15,7 @@ use crate::goals::{GOALS, StartedGoal};
 use crate::history::{Run, RunId, Session};
 use crate::scenario::sniff::is_text_script;
 use crate::scenario::wording::without_full_stop;
-use crate::scenario::{Authoring, Expected, LIVE, Scenario, built_in, limits};
+use crate::scenario::{Authoring, LIVE, Scenario, built_in, limits};
 use crate::state::TimeAction;
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
@@ -137,15 +137,11 @@ impl Page {
         page
     }
 
-    /// Shows a run with notes as a lesson if it is an unchanged counterexample, as the checker does, or if the window is
-    /// too narrow for both its caption and the sandbox's tools.
-    pub fn choose_screen_for_link(&mut self, width: f64) {
+    /// Shows a run with notes as a lesson if its sender saw it as one, or if the window is too narrow for both its
+    /// caption and the sandbox's tools.
+    pub fn choose_screen_for_link(&mut self, was_lesson: bool, width: f64) {
         let has_other_task = self.challenge.is_some() || self.source().is_some();
-        let scenario = self.scenario();
-        let is_counterexample = matches!(scenario.expect.violation, Expected::Just(_))
-            && built_in(&scenario.id).is_none()
-            && !self.run().is_touched();
-        if (is_counterexample || width <= PHONE)
+        if (was_lesson || width <= PHONE)
             && self.screen == Screen::Build
             && self.embed.is_none()
             && self.shows_notes()
