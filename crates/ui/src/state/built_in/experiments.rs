@@ -384,7 +384,7 @@ impl Page {
         };
         scenario.until = end.after(Millis(lease.duration.into()));
         let why = t!("A stale read is set up.").into();
-        let because = t!("settings" @ "They are fixed within a run");
+        let because = Some(t!("settings" @ "They are fixed within a run"));
         self.begin(scenario, Some(Change { why, because }));
         self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);

@@ -78,7 +78,7 @@ impl Page {
         if fresh {
             let change = Change {
                 why: what.into(),
-                because: "",
+                because: None,
             };
             self.begin(Scenario::clone(manual_run.scenario()), Some(change));
         } else {

@@ -105,6 +105,7 @@ impl Page {
         let offers = self.feedback.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
         let offered = offers.rev().find(is_replay);
+        let because = Some(because);
         let is_saved = self.begin(scenario, Some(Change { why, because }));
         match offered {
             // The previous run was discarded, because nothing had happened in it. Repeat the offer that it had.

@@ -26,8 +26,8 @@ use crate::state::{Editing, Lessons, Mode, Page, Runs, Timing};
 pub(in crate::state) struct Change {
     /// A sentence that says what changed.
     pub(in crate::state) why: String,
-    /// Why the change cannot be made within the current run, or empty if the notice has no room for that.
-    pub(in crate::state) because: &'static str,
+    /// Why the change cannot be made within the current run, if the notice has room for that.
+    pub(in crate::state) because: Option<&'static str>,
 }
 
 /// Returns whether a process of built-in single-decree Paxos both proposes and accepts.
@@ -117,10 +117,9 @@ impl Page {
         {
             // Screen readers announce the notice, so clear the live region, which would repeat it.
             self.feedback.live_region = "".into();
-            let consequence = if because.is_empty() {
-                t!("This is a new run.").into()
-            } else {
-                t!("{reason}, so this is a new run.", reason = because)
+            let consequence = match because {
+                Some(reason) => t!("{reason}, so this is a new run."),
+                None => t!("This is a new run.").into(),
             };
             let back = if had_branches {
                 t!("Undo brings back the old branches.")
@@ -240,7 +239,12 @@ impl Page {
     }
 
     /// Starts a [repeated](Self::repeated) scenario with other rules or settings.
-    fn begin_repeated(&mut self, mut scenario: Scenario, why: String, because: &'static str) {
+    fn begin_repeated(
+        &mut self,
+        mut scenario: Scenario,
+        why: String,
+        because: Option<&'static str>,
+    ) {
         // Removing the late processes that never join may renumber the others, so it comes after every change that
         // names them.
         scenario.settle_unscripted(&|_| false);
@@ -256,7 +260,7 @@ impl Page {
             true => t!("“{rule}” is on."),
             false => t!("“{rule}” is off."),
         };
-        self.begin_repeated(scenario, why, "");
+        self.begin_repeated(scenario, why, None);
     }
 
     /// Repeats the run with other settings for membership changes and leases.
@@ -296,7 +300,7 @@ impl Page {
         self.begin_repeated(
             scenario,
             why,
-            t!("settings" @ "They are fixed within a run"),
+            Some(t!("settings" @ "They are fixed within a run")),
         );
     }
 
@@ -316,7 +320,7 @@ impl Page {
             add_sentence(&mut why, t!("Membership changes are now off."));
             scenario.set_extensions(extensions);
         }
-        self.begin_repeated(scenario, why, t!("Quorums are fixed within a run"));
+        self.begin_repeated(scenario, why, Some(t!("Quorums are fixed within a run")));
     }
 
     /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
@@ -385,7 +389,7 @@ impl Page {
         }
         let change = Change {
             why: t!("Removed from the script.").into(),
-            because: t!("Nothing has happened yet"),
+            because: Some(t!("Nothing has happened yet")),
         };
         self.begin(scenario, Some(change));
         true

@@ -56,7 +56,7 @@ impl Page {
                 false => "Manual delivery is off, and the proposals start over.",
             }
             .into(),
-            because: "A manual run has no real timing",
+            because: Some("A manual run has no real timing"),
         };
         self.begin(scenario, Some(change));
     }
