@@ -6,8 +6,8 @@
 use std::ops::Range;
 
 use crate::view::area::Area;
-use crate::view::flights::layout::label_way;
 use crate::view::geometry::Way;
+use crate::view::pose::label_way;
 use crate::view::traffic::{Label, choose, choose_all};
 
 use super::piece::{FOREVER, Piece, Trip};

@@ -3,7 +3,7 @@
 //! A message never leaves its *link*, the line from its sender to its receiver. It slides along that line just far
 //! enough to clear the processes and the other messages. Every message first gets a *marker*: a small symbol without
 //! text. Then, as far as there is room, one copy of each broadcast gets a label. The other copies get labels too if
-//! there is room near where they really are. The `w` and `h` of an [`Area`] are half sizes.
+//! there is room where they really are, so that a pause moves little. The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Way, length, within};
@@ -45,8 +45,10 @@ pub const SIGN: f64 = 8.0;
 const INITIAL_SHARE: f64 = 0.4;
 /// The number of positions tried on a link.
 const STEPS: i32 = 32;
-/// How many of them a message slides for a label that another copy already shows.
-const REPEAT_REACH: i32 = STEPS / 4;
+/// How many of them a message can slide and still seem to stay in place.
+const NUDGE: i32 = 2;
+/// How many of them it slides at most, for a label that no other copy shows.
+const SLIDE: i32 = STEPS / 4;
 /// The preferred position is at least this fraction of the link away from both ends.
 const END_MARGIN: f64 = 0.08;
 /// The least clearance around a message, in pixels.
@@ -79,7 +81,7 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for index in with_held(true).chain(with_held(false)) {
         // Place its marker, without a label.
-        layout.place(index, false);
+        layout.place(index, false, STEPS);
         let is_alike = |group: &&mut Vec<usize>| messages[group[0]].alike == messages[index].alike;
         match groups.iter_mut().find(is_alike) {
             Some(group) => group.push(index),
@@ -91,20 +93,12 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         (0..groups.len()).min_by_key(|&group| -messages[groups[group][0]].half.0 as i32)
     {
         let group = groups.remove(widest);
-        if !group.iter().any(|&index| layout.place(index, true))
-            && messages.len() <= MAX_TO_REARRANGE
-        {
-            group.iter().any(|&index| layout.make_room(index));
+        if !layout.label_one(&group, NUDGE) {
+            layout.label_one(&group, SLIDE);
         }
     }
-    for (index, message) in messages.iter().enumerate() {
-        // A message that has just been sent has no position to be true to.
-        let reach = if message.share > 0.0 {
-            REPEAT_REACH
-        } else {
-            STEPS
-        };
-        layout.place_within(index, true, reach);
+    for index in 0..messages.len() {
+        layout.label_one(&[index], NUDGE);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,
@@ -142,19 +136,29 @@ pub(crate) fn nearest_free(area: Area, taken: &[Area], size: (f64, f64)) -> Opti
 }
 
 impl Layout<'_> {
-    /// Moves a message to the nearest free position, with its label if `labelled` is set, and returns whether there is
-    /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where
-    /// it covers the least.
-    fn place(&mut self, index: usize, labelled: bool) -> bool {
-        self.place_within(index, labelled, STEPS)
+    /// Labels one of these messages within `reach` positions of where it is, and returns whether there is room.
+    fn label_one(&mut self, group: &[usize], reach: i32) -> bool {
+        let may_rearrange = self.messages.len() <= MAX_TO_REARRANGE;
+        group.iter().any(|&index| self.place(index, true, reach))
+            || may_rearrange && group.iter().any(|&index| self.make_room(index, reach))
     }
 
-    /// Like [`Self::place`], but tries at most `reach` positions in each direction.
-    fn place_within(&mut self, index: usize, labelled: bool, reach: i32) -> bool {
+    /// Moves a message to the nearest free position, at most `reach` positions away and with its label if `labelled` is
+    /// set, and returns whether there is one. If there is none, a request for a label changes nothing, and a marker
+    /// takes the position where it covers the least.
+    fn place(&mut self, index: usize, labelled: bool, reach: i32) -> bool {
         let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
+        // A message that has just been sent, or is held, has no position to be true to.
+        let is_moving = message.share > 0.0 && !message.held;
+        let reach = if is_moving { reach } else { STEPS };
         let home = if message.share > 0.0 {
-            within(message.share, END_MARGIN, 1.0 - END_MARGIN)
+            // A moving label stops short of both ends, by as much as it is longer than a marker.
+            let (Way { start, end }, inner) = (message.way, label_way(message.way, (w, h)).start);
+            let inset = length(inner.x - start.x, inner.y - start.y)
+                / length(end.x - start.x, end.y - start.y).max(1.0);
+            let share = inset + message.share * (1.0 - 2.0 * inset);
+            within(share, END_MARGIN, 1.0 - END_MARGIN)
         } else {
             INITIAL_SHARE
         };
@@ -184,8 +188,8 @@ impl Layout<'_> {
     }
 
     /// Labels a message by placing the markers again around its label, and returns whether they all have room. If not,
-    /// nothing changes.
-    fn make_room(&mut self, index: usize) -> bool {
+    /// nothing changes. The markers may slide three times as far as the label.
+    fn make_room(&mut self, index: usize, reach: i32) -> bool {
         let before = self.placed.clone();
         let markers = Vec::from_iter(
             (0..before.len())
@@ -194,8 +198,10 @@ impl Layout<'_> {
         markers
             .iter()
             .for_each(|&marker| self.placed[marker] = None);
-        let fits =
-            self.place(index, true) && markers.iter().all(|&marker| self.place(marker, false));
+        let fits = self.place(index, true, reach)
+            && markers
+                .iter()
+                .all(|&marker| self.place(marker, false, STEPS.min(3 * reach)));
         if !fits {
             self.placed = before;
         }
@@ -232,6 +238,23 @@ impl Layout<'_> {
             w: ARROWHEAD,
             h: ARROWHEAD,
         }
+    }
+}
+
+/// Returns the path of a label of this half size. Its tail starts where the marker starts, and its head ends where the
+/// marker ends, so it can be shown all the way without covering either process.
+pub(crate) fn label_way(Way { start, end }: Way, (w, h): (f64, f64)) -> Way {
+    let inset = |distance: f64, half: f64| within(0.42 * distance, SIGN - half, half - SIGN);
+    let (dx, dy) = (inset(end.x - start.x, w), inset(end.y - start.y, h));
+    Way {
+        start: Point {
+            x: start.x + dx,
+            y: start.y + dy,
+        },
+        end: Point {
+            x: end.x - dx,
+            y: end.y - dy,
+        },
     }
 }
 

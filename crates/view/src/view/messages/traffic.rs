@@ -3,10 +3,10 @@
 
 use crate::view::area::Area;
 
-/// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not
-/// flicker at the edge of an obstacle.
+/// The distance in pixels from other labels at which a label may appear. It is larger than `CLEARANCE_TO_STAY`, so that
+/// two labels that move side by side do not flicker.
 const CLEARANCE_TO_APPEAR: f64 = 8.0;
-/// The clearance in pixels that a label needs to stay visible. It keeps the borders of two labels from touching.
+/// The distance in pixels that a label keeps from everything else, so that their borders do not touch.
 const CLEARANCE_TO_STAY: f64 = 4.0;
 /// Labels whose half widths are within the same multiple of this have the same priority.
 const WIDTH_STEP: f64 = 20.0;
@@ -65,10 +65,10 @@ fn show(
             } else {
                 CLEARANCE_TO_APPEAR
             };
-            let area = label.area.grown(clearance);
-            let is_clear = |other: &Area| area.covers(other) == 0.0;
+            let [near, wide] = [CLEARANCE_TO_STAY, clearance].map(|by| label.area.grown(by));
+            let is_clear = |other: &Area| near.covers(other) == 0.0;
             let allows = |(_, other): &(usize, Label)| {
-                (repeats || other.group != label.group) && is_clear(&other.area)
+                (repeats || other.group != label.group) && wide.covers(&other.area) == 0.0
             };
             if label.area.is_inside(size) && chosen.iter().all(allows) && taken.iter().all(is_clear)
             {

@@ -15,7 +15,7 @@ use crate::view::description::{Described, Moment, Placement};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, share_of, within};
 use crate::view::letters::phrase_width;
-use crate::view::pose::{Pose, Resting, SIGN, nearest_free, poses};
+use crate::view::pose::{Pose, Resting, SIGN, label_way, nearest_free, poses};
 use crate::view::style::Style;
 
 /// The distance between a process and a message that it sends to itself.
@@ -117,23 +117,6 @@ impl<M> Flight<M> {
     }
 }
 
-/// Returns the path of a label of this half size. Its tail starts where the marker starts, and its head ends where the
-/// marker ends, so it can be shown all the way without covering either process.
-pub(crate) fn label_way(Way { start, end }: Way, (w, h): (f64, f64)) -> Way {
-    let inset = |distance: f64, half: f64| within(0.42 * distance, SIGN - half, half - SIGN);
-    let (dx, dy) = (inset(end.x - start.x, w), inset(end.y - start.y, h));
-    Way {
-        start: Point {
-            x: start.x + dx,
-            y: start.y + dy,
-        },
-        end: Point {
-            x: end.x - dx,
-            y: end.y - dy,
-        },
-    }
-}
-
 /// Lays out the first `most` messages, avoiding the `written` areas, which have text. `still` says whether playback is
 /// paused.
 pub(crate) fn lay_out<P: Described>(
@@ -161,7 +144,9 @@ pub(crate) fn lay_out<P: Described>(
         style.is_delayed = cluster.is_delayed(envelope.id);
         style.recedes =
             envelope.held && cluster.is_scripted() || moment.left_behind.contains(&envelope.id);
-        style.is_quiet = style.is_quiet && !is_focused || style.recedes;
+        // A message on a cut link will be lost, unless the link heals before it arrives.
+        let is_cut_off = !envelope.held && cluster.is_cut(envelope.from, envelope.to);
+        style.is_quiet = (style.is_quiet || is_cut_off) && !is_focused || style.recedes;
         let owner = match style.is_answer {
             true => envelope.to,
             false => envelope.from,
