@@ -5,6 +5,7 @@
 //! *marker* is a message without a label, and the *diagram* is the space-time diagram below the stage.
 
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlInputElement, Node};
@@ -90,6 +91,8 @@ pub struct Painter {
     lit_slot: Cell<Option<u32>>,
     /// The time slider among the playback controls.
     pub scrubber: NodeRef,
+    /// Whether a finger drags that slider, whose own `input` events then only repeat the finger's moves.
+    pub is_scrubber_touched: Rc<Cell<bool>>,
     /// The rest of the stage.
     pub surroundings: RefCell<Surroundings>,
     /// How much longer playback pauses for the pointer, in milliseconds.
@@ -220,9 +223,11 @@ impl Painter {
             };
             let Some(at) = at else { return };
             child.put(at);
-            // A moving marker fades while it touches a label, whatever the order of their nodes.
+            // A moving marker passes behind labels, so it hides from those that its node would be painted over.
             let marker = Area { at, w: 7.0, h: 7.0 };
-            let covers = |(_, label): &(usize, Label)| marker.covers(&label.area) > 0.0;
+            let covers = |(owner, label): &(usize, Label)| {
+                *owner < index && marker.covers(&label.area) > 0.0
+            };
             let is_behind = !still && label.is_none() && shown.iter().any(covers);
             child.behind.set(&child.node, is_behind);
         });

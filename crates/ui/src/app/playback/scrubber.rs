@@ -41,8 +41,10 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
     let marks = Vec::from_iter(marks.copied());
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
-    let marks = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ACROSS);
-    let on_phone = Mark::spaced(&marks, (end.0 - start) / MAX_MARKS_ON_PHONE);
+    let row = |class, most: u64| {
+        let marks = Mark::spaced(&marks, (end.0 - start) / most).into_iter();
+        html! { <g {class}>{ for marks.map(|(mark, at, count)| sign(mark, x(at), count)) }</g> }
+    };
     let seek = move |time: u64| {
         // Just before a mark, the slider seems to be on it, but its event has not happened yet.
         let is_near = |at: &&u64| (time..=time + (end.0 - start) / SNAPS_ACROSS).contains(at);
@@ -53,27 +55,20 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         })
     };
     let onpointermove = {
-        let seek = seek.clone();
+        let (seek, is_touched) = (seek.clone(), painter.is_scrubber_touched.clone());
         sender(dispatch, move |event: PointerEvent| {
             let offset = touched_share(&event)? * (end.0 - start) as f64;
+            is_touched.set(true);
             Some(seek(start + offset.round() as u64))
         })
     };
-    let oninput = send_typed(dispatch, move |time| Some(seek(time.parse().ok()?)));
-    let mark = |&(mark, at): &(Mark, Millis)| {
-        let (class, sign) = match mark {
-            Mark::Note => ("step", "•"),
-            Mark::Fault => ("fault", "×"),
-            Mark::Repair => ("repair", "✓"),
-            Mark::Choice => ("choice", "◆"),
-            Mark::Conflict => ("clash", "◆"),
-        };
-        let class = classes!(
-            class,
-            (!on_phone.contains(&(mark, at))).then_some("overlaps")
-        );
-        html! { <text {class} x={x(at)} y="10">{ sign }</text> }
-    };
+    let is_touched = painter.is_scrubber_touched.clone();
+    let oninput = send_typed(dispatch, move |time| {
+        let time = time.parse().ok()?;
+        (!is_touched.get()).then(|| seek(time))
+    });
+    let is_touched = painter.is_scrubber_touched.clone();
+    let onlostpointercapture = move |_| is_touched.set(false);
     let branch = run.branch();
     let says = t!(
         "{now} of {end}",
@@ -85,12 +80,24 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <svg aria-hidden="true">
                 if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="23" y2="23" /> }
                 if page.is_sandbox() && page.tells_possible() { { bands(&forecast, played, end, &share) } }
-                { for marks.iter().map(mark) }
+                { row("all-marks", MAX_MARKS_ACROSS) }{ row("few-marks", MAX_MARKS_ON_PHONE) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
-                title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onpointermove} {onkeydown} />
+                title={t!("Marks: • note, × fault, ✓ repair, ◆ value chosen. Bands: what can still be chosen.")} min={start.to_string()} max={end.0.to_string()} {oninput} {onpointermove} {onlostpointercapture} {onkeydown} />
         </div>
     }
+}
+
+/// Draws a mark that stands for `count` moments. Only faults are counted, because the user may have caused them.
+fn sign(mark: Mark, x: String, count: usize) -> Html {
+    let (class, sign) = match mark {
+        Mark::Note => ("step", "•"),
+        Mark::Fault => ("fault", "×"),
+        Mark::Repair => ("repair", "✓"),
+        Mark::Choice => ("choice", "◆"),
+        Mark::Conflict => ("clash", "◆"),
+    };
+    html! { <text {class} {x} y="10">{ sign }if mark == Mark::Fault && count > 1 { <tspan>{ count }</tspan> }</text> }
 }
 
 /// Returns the step between events that an arrow key stands for.

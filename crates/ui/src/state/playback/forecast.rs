@@ -30,10 +30,6 @@ const MAX_MARKS: usize = 40;
 /// The most characters of a value on a band.
 const MAX_BAND_CHARS: usize = 12;
 
-/// The scrubber of a run that never terminates ends this many milliseconds after its last mark or command, or four
-/// retry timeouts after it if that is longer.
-const STALL: u64 = 2_000;
-
 /// What a mark on the scrubber stands for, least important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
 pub enum Mark {
@@ -41,7 +37,7 @@ pub enum Mark {
     Note,
     /// A restart, or the end of a partition.
     Repair,
-    /// A value is chosen.
+    /// A value is chosen for the first time.
     Choice,
     /// A crash, a partition, a slow clock or a dropped message.
     Fault,
@@ -50,20 +46,22 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// Leaves out each mark that would overlap a more important one, or the previous one of its kind. Notes' dots are
-    /// small enough to stand side by side.
-    pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<(Self, Millis)> {
-        let mut shown: Vec<(Self, Millis)> = Vec::new();
+    /// Leaves out each mark that would overlap a more important one, and merges those of one kind that would overlap.
+    /// Each result has the number of marks that it stands for. Notes' dots are small enough to stand side by side.
+    pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<(Self, Millis, usize)> {
+        let mut shown: Vec<(Self, Millis, usize)> = Vec::new();
         for &(mark, at) in marks {
             let is_near = |other: Millis| other.0.abs_diff(at.0) < gap;
             let is_covered = marks
                 .iter()
                 .any(|&(kind, other)| kind > mark && is_near(other));
-            let is_repeat = shown
-                .iter()
-                .any(|&(kind, other)| kind == mark && is_near(other));
-            if !is_covered && (mark == Self::Note || !is_repeat) {
-                shown.push((mark, at));
+            let earlier = shown
+                .iter_mut()
+                .find(|(kind, other, _)| *kind == mark && mark != Self::Note && is_near(*other));
+            if let Some((.., count)) = earlier {
+                *count += 1;
+            } else if !is_covered {
+                shown.push((mark, at, 1));
             }
         }
         shown
@@ -152,7 +150,7 @@ impl ForecastCache {
 
 impl Forecast {
     /// Computes the forecast by simulating a copy of the shown branch to its end.
-    pub(in crate::state) fn of(run: &Run, includes_manual: bool) -> Self {
+    fn of(run: &Run, includes_manual: bool) -> Self {
         let mut ahead = run.clone();
         let scenario = run.scenario();
         // With clients that keep sending commands and no script, the run has no end to simulate to.
@@ -197,19 +195,8 @@ impl Forecast {
             });
         }
         let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
-        let mut end = ahead.end().time.max(last_mark);
-        let terminates = ahead.cluster().next_due().is_none();
-        if !terminates {
-            let commands = run.commands().map(|(at, _)| at.time);
-            let last = commands
-                .chain(scenario.script.iter().map(|(at, _)| *at))
-                .fold(last_mark, Millis::max);
-            end = end.min(last.after(Millis(
-                STALL.max(scenario.setup.retry.timeout.0.saturating_mul(4)),
-            )));
-        }
         Self {
-            end,
+            end: ahead.horizon(last_mark),
             marks,
             bands: bands(&ahead),
             legend: if is_endless {
@@ -217,7 +204,7 @@ impl Forecast {
             } else {
                 legend_of(&ahead)
             },
-            terminates,
+            terminates: ahead.cluster().next_due().is_none(),
             longest_caption: run
                 .beats()
                 .first()
@@ -288,7 +275,7 @@ fn mark(fact: &Fact) -> Option<Mark> {
         Fact::Violated {
             invariant: Invariant::FreshReads,
         } => Some(Mark::Conflict),
-        Fact::Chosen { .. } => Some(Mark::Choice),
+        Fact::Chosen { before: None, .. } => Some(Mark::Choice),
         Fact::Crashed { .. }
         | Fact::Cut { .. }
         | Fact::Partitioned { .. }
@@ -321,7 +308,10 @@ mod tests {
         let marks = marks.map(|(mark, at)| (mark, Millis(at)));
         assert_eq!(
             Mark::spaced(&marks, 10),
-            [0, 3, 5, 6, 7].map(|index| marks[index])
+            [(0, 2), (3, 1), (5, 1), (6, 1), (7, 1)].map(|(index, count)| {
+                let (mark, at) = marks[index];
+                (mark, at, count)
+            })
         );
     }
 }
