@@ -156,6 +156,8 @@ pub enum ClusterAction {
     ProposeAlone(ProcessId),
     /// Plays a branch in which this value is chosen.
     PlayFuture(Arc<str>),
+    /// Looks for a way to get two values chosen: in this run, or else with the model checker.
+    FindFailure,
     /// Starts or stops injecting random faults.
     SetChaos(bool),
     /// Moves all processes to their default places.

@@ -217,11 +217,7 @@ impl Page {
                     self.stage.selected = None;
                 }
             }
-            ViewAction::StartCheck => {
-                let requests = self.panels.check_requests + 1;
-                self.set_tab(Some(Tab::Check));
-                self.panels.check_requests = requests;
-            }
+            ViewAction::StartCheck => self.start_check(),
             ViewAction::ClosePanel => self.set_tab(None),
             ViewAction::ShowBallots(open) => {
                 self.show_ballots(open);
@@ -238,6 +234,13 @@ impl Page {
                 self.stage.selected = self.stage.selected.filter(|_| !self.profile().has_panel);
             }
         }
+    }
+
+    /// Opens the model checker's tab, and starts a check.
+    pub(super) fn start_check(&mut self) {
+        let requests = self.panels.check_requests + 1;
+        self.set_tab(Some(Tab::Check));
+        self.panels.check_requests = requests;
     }
 
     /// Returns whether this page permits the action. Only an embed with full controls lets the reader edit its cluster,

@@ -210,6 +210,47 @@ fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
 }
 
 #[test]
+fn a_failing_run_continues_the_users_own_where_that_is_enough() {
+    for (isolated, notice) in [("P Q", "cut links"), ("P", "cut links"), ("L", "repeated")] {
+        let mut user = duel();
+        if isolated == "L" {
+            user.propose("Q", "World");
+        }
+        user.play();
+        let groups = vec![isolated.split(' ').map(|name| user.id(name)).collect()];
+        user.edit(ClusterAction::Do(Command::Partition { groups }));
+        user.edit(ClusterAction::SetMutation(
+            Mutation::OwnValueAlways.into(),
+            true,
+        ));
+        let run = user.run().id();
+        user.edit(ClusterAction::FindFailure);
+        assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));
+        assert!(
+            user.page.feedback.notices[0].text.contains(notice),
+            "{isolated}"
+        );
+        user.settle();
+        assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
+        user.undo();
+        assert_eq!(user.run().commands_done(), 0);
+    }
+}
+
+#[test]
+fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
+    let mut user = duel();
+    user.play();
+    user.edit(ClusterAction::SetMutation(
+        Mutation::CountsMessages.into(),
+        true,
+    ));
+    user.edit(ClusterAction::FindFailure);
+    assert_eq!(user.page.tab(), Some(Tab::Check));
+    assert!(user.run().is_fresh());
+}
+
+#[test]
 fn an_empty_cluster_with_a_bug_does_not_lead_to_the_model_checker() {
     let mut user = duel();
     user.act(Action::Open(OpenAction::Blank));

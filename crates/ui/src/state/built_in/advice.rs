@@ -77,8 +77,8 @@ impl Page {
         // In manual delivery, the user can still cause the failure until a value is chosen.
         let is_settled = !self.is_manual() || cluster.chosen().is_some();
         let is_harmless = is_settled && Self::violation(run).is_none();
-        let check = Action::View(ViewAction::StartCheck);
-        is_harmless.then(|| (t!("Find a failing run").into(), check))
+        let find = Action::Cluster(ClusterAction::FindFailure);
+        is_harmless.then(|| (t!("Find a failing run").into(), find))
     }
 
     /// Completes `advice` with what blocks a decision, and with the actions that would unblock it.

@@ -65,6 +65,7 @@ impl Page {
                 self.set_quorums(phase1, phase2, uneven, t!("Custom quorums.").into());
             }
             ClusterAction::PlayFuture(value) => self.play_future(&value),
+            ClusterAction::FindFailure => self.find_failure(),
             ClusterAction::SetChaos(on) => self.set_chaos(on),
             ClusterAction::Tidy => {
                 self.rearrange(t!("undo" @ "tidy up"), &Run::tidy);

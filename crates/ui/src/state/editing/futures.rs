@@ -1,17 +1,55 @@
-//! Plays a future in which a value is chosen.
+//! Plays a future in which a value is chosen, or in which a bug gets two values chosen.
 
 use std::sync::Arc;
 
+use paxos_scenario::history::Run as BuiltInRun;
 use paxos_scenario::possible::future;
 
 use crate::base::t;
 use crate::history::{BranchId, Run, RunId};
-use crate::simulation::shorten_value;
+use crate::protocol::Invariant;
+use crate::scenario::limits::STORY_EVENTS;
+use crate::simulation::{Command, shorten_value};
 use crate::state::features::Future;
 use crate::state::{Mode, Page};
 
 fn mark_of(run: &Run) -> (RunId, BranchId, usize) {
     (run.id(), run.branch().id(), run.commands().count())
+}
+
+/// Continues a run so that two values will be chosen: the network heals, and if that is not enough, one of the run's
+/// proposals is repeated after its end. Returns the run at the last of these commands, and a notice about that command.
+fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> {
+    let will_fail = |run: &BuiltInRun| {
+        let end = run.played_ahead(STORY_EVENTS);
+        end.cluster().failure(Invariant::Agreement).is_some()
+    };
+    let (mut run, scenario) = (run.clone(), run.scenario());
+    run.seek_to(run.end());
+    run.run_until(scenario.script.last().map_or_default(|(at, _)| *at));
+    let heal = Command::Heal { link: None };
+    if run.cluster().check(&heal).is_ok() {
+        run.apply(heal);
+        if will_fail(&run) {
+            return Some((run, t!("The cut links hid the bug, so they are healed.")));
+        }
+    }
+    let run = run.played_ahead(STORY_EVENTS);
+    if run.next_due().is_some() {
+        return None;
+    }
+    let scripted = scenario.script.iter().map(|(_, command)| command);
+    for command in scripted.chain(run.commands().map(|(_, command)| command)) {
+        if matches!(command, Command::Propose { .. }) && run.cluster().check(command).is_ok() {
+            let mut continued = run.clone();
+            continued.apply(command.clone());
+            if will_fail(&continued) {
+                let why = t!("The bug needs a later ballot, so a proposal is repeated.");
+                return Some((continued, why));
+            }
+        }
+    }
+    None
 }
 
 impl Page {
@@ -45,12 +83,32 @@ impl Page {
         }
         let group = (found.id(), cursor.steps..found.cursor().steps);
         found.seek_to(cursor);
-        if let Some(run) = self.run_to_command().built_in_mut() {
-            *run = found;
-        }
+        self.play_instead(found);
         self.history.started_together.push(group);
         let (value, mark) = (value.clone(), mark_of(&self.run()));
         self.history.future = Some(Future { value, mark });
+    }
+
+    /// Makes the user's own run choose two values if it can be continued so, and otherwise asks the model checker.
+    pub(in crate::state) fn find_failure(&mut self) {
+        if self.is_full() {
+            return;
+        }
+        let found = self.run().built_in().and_then(continued_to_failure);
+        let Some((found, why)) = found else {
+            return self.start_check();
+        };
+        let given = self.run().commands().count();
+        self.play_instead(found);
+        self.group_commands_since(given);
+        self.notify(why.into());
+    }
+
+    /// Replaces the shown run with a continuation of it, and plays that.
+    fn play_instead(&mut self, continued: BuiltInRun) {
+        if let Some(run) = self.run_to_command().built_in_mut() {
+            *run = continued;
+        }
         (self.stage.selected, self.sandbox.chaos) = (None, None);
         self.end_tool();
         self.time.past_end = true;
