@@ -5,7 +5,7 @@
 //! was added to a run, by a user or automatically. An *embed* is this page inside a frame of another site, the *host
 //! page*. *Compare* is the screen that shows two runs side by side.
 
-use std::cell::{Cell, Ref, RefCell};
+use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -334,6 +334,11 @@ impl Page {
     /// Borrows the shown run.
     pub fn run(&self) -> Ref<'_, Run> {
         Ref::map(self.session.borrow(), Session::run)
+    }
+
+    /// Borrows the shown run to change it.
+    pub(super) fn run_mut(&mut self) -> RefMut<'_, Run> {
+        RefMut::map(self.session.borrow_mut(), Session::run_mut)
     }
 
     /// Returns the shown run's scenario, with its processes at their current places.

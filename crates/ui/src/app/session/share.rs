@@ -28,7 +28,7 @@ const COMFORTABLE: usize = 2_000;
 /// Draws the dialog and its button.
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
-        let key = format!("{:?}", page.session.borrow().run().id());
+        let key = format!("{:?}", page.run().id());
         html! { <>{ (PARTS.sharing.sharing_hint)(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
     })
 }
@@ -48,7 +48,7 @@ enum Shared {
 impl Shared {
     /// Shares the shown run at the displayed moment.
     fn of(page: &Page) -> Self {
-        let mut run = page.session.borrow().run().clone();
+        let mut run = page.run().clone();
         let instant = Millis(page.time.instant.get() as u64);
         page.without_waiting(|| {
             // The displayed time may be ahead of the run's last event, so advance the copy to it.

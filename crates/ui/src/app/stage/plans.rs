@@ -254,8 +254,7 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
 
 /// Draws the list of the script's remaining commands, each with a button that cancels it.
 pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
-    let session = page.session.borrow();
-    let run = session.run();
+    let run = &*page.run();
     let cluster = run.cluster();
     let look = Look::new(&run.scenario().setup, cluster);
     let planned: Vec<_> = cluster.planned().collect();

@@ -36,7 +36,7 @@ impl Page {
         }
         if let Ok(mut run) = Run::new(Arc::new(scenario)) {
             run.set_authoring(self.run().authoring());
-            *self.session.borrow_mut().run_mut() = run;
+            *self.run_mut() = run;
         }
         self.go_to_start();
     }

@@ -98,7 +98,7 @@ impl Page {
             return false;
         };
         if run.id() == self.run().id() {
-            *self.session.borrow_mut().run_mut() = run;
+            *self.run_mut() = run;
         } else {
             self.session.borrow_mut().add(run);
             self.on_run_switched();

@@ -18,7 +18,7 @@ impl Page {
 
     pub(in crate::state) fn show_ballots(&mut self, is_on: bool) {
         if self.offers_ballots() {
-            self.session.borrow_mut().run_mut().show_table(is_on);
+            self.run_mut().show_table(is_on);
         }
     }
 

@@ -252,11 +252,7 @@ impl Page {
 
     /// Starts the animation that rewinds to an earlier note.
     pub(in crate::state) fn rewind_to_note(&mut self, note: usize) {
-        let time = self
-            .run()
-            .beats()
-            .get(note)
-            .map(|timed_note| timed_note.time.0);
+        let time = self.run().beats().get(note).map(|it| it.time.0);
         let distance = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
         // Jump if the note is less than a millisecond back. Several notes may belong to one instant, and a distance
         // that is only a rounding error would give a pace too small to move the clock.
@@ -275,29 +271,20 @@ impl Page {
         let Some(note) = self.notes.next_stop else {
             return self.pause();
         };
-        let arrived = {
-            let mut session = self.session.borrow_mut();
-            let run = session.run_mut();
-            let time = run
-                .beats()
-                .get(note)
-                .map_or(0, |timed_note| timed_note.time.0) as f64;
-            // Undo each step as the displayed time passes it.
-            while instant > time && run.cursor().time.0 as f64 > instant && run.step_back() {}
-            instant <= time
-        };
-        if arrived {
+        let time = self.run().beats().get(note).map_or(0, |it| it.time.0) as f64;
+        let mut run = self.run_mut();
+        // Undo each step as the displayed time passes it.
+        while instant > time && run.cursor().time.0 as f64 > instant && run.step_back() {}
+        drop(run);
+        if instant <= time {
             self.go_to_note(note);
         }
     }
 
     /// Jumps to the moment of a note, simulating any steps that are not recorded yet.
     pub(in crate::state) fn go_to_note(&mut self, index: usize) {
-        let found = {
-            let mut session = self.session.borrow_mut();
-            let room = room(&session);
-            session.run_mut().go_to_beat(index, room)
-        };
+        let room = room(&self.session.borrow());
+        let found = self.run_mut().go_to_beat(index, room);
         self.pause();
         if found {
             self.arrive_at_note(index);

@@ -58,7 +58,7 @@ impl Page {
     }
 
     pub(in crate::state) fn set_authoring(&mut self, authoring: Authoring) {
-        self.session.borrow_mut().run_mut().set_authoring(authoring);
+        self.run_mut().set_authoring(authoring);
         (self.notes.shown, self.notes.next_stop) = (None, None);
     }
 
@@ -89,14 +89,9 @@ impl Page {
     /// Returns whether an edit must be ignored, and shows a notice if the user should know why. The narration has
     /// `count` notes, and `here` is a new note on the latest event.
     fn rejects(&mut self, action: &NarrateAction, count: usize, here: &EventNote) -> bool {
-        let (is_past_end, is_before_start) = {
-            let run = &*self.run();
-            let (stops, now) = (run.stops(), run.cursor().steps);
-            (
-                stops.end.is_some_and(|end| end.steps <= now),
-                stops.start.is_some_and(|start| now <= start.steps),
-            )
-        };
+        let now = self.run().cursor().steps;
+        let is_past_end = self.run().stops().end.is_some_and(|end| end.steps <= now);
+        let is_before_start = self.run().stops().start.is_some_and(|it| now <= it.steps);
         match action {
             NarrateAction::Add if count >= limits::NOTES => {
                 self.warn(t!("A run can have {limit} notes.", limit = limits::NOTES));
@@ -219,8 +214,7 @@ impl Page {
     /// Gives a run without notes an automatic narration of its key events, if it has any. Returns whether the run now
     /// has a narration.
     pub(in crate::state) fn narrate_itself(&mut self) -> bool {
-        let mut session = self.session.borrow_mut();
-        let run = session.run_mut();
+        let mut run = self.run_mut();
         if run.narrate_itself() && run.beats().is_empty() {
             run.set_narration(None);
         }

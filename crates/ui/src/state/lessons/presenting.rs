@@ -49,25 +49,22 @@ impl Page {
     pub(in crate::state) fn show_choice(&mut self) {
         self.teaching.asked = None;
         self.notes.shown = None;
-        let found = {
-            let mut session = self.session.borrow_mut();
-            let room = room(&session);
-            let run = session.run_mut();
-            let was = run.cursor();
-            // Step back until no value is chosen, and then forward to the step that chooses one.
-            while Self::is_decided(run) && run.step_back() {}
-            let until = run.scenario().until;
-            while !Self::is_decided(run)
-                && run.next_due().is_some_and(|due| due <= until)
-                && !is_full(run, room)
-                && run.step()
-            {}
-            let found = Self::is_decided(run);
-            if !found {
-                run.seek_to(was);
-            }
-            found
-        };
+        let room = room(&self.session.borrow());
+        let mut run = self.run_mut();
+        let was = run.cursor();
+        // Step back until no value is chosen, and then forward to the step that chooses one.
+        while Self::is_decided(&run) && run.step_back() {}
+        let until = run.scenario().until;
+        while !Self::is_decided(&run)
+            && run.next_due().is_some_and(|due| due <= until)
+            && !is_full(&run, room)
+            && run.step()
+        {}
+        let found = Self::is_decided(&run);
+        if !found {
+            run.seek_to(was);
+        }
+        drop(run);
         self.pause();
         if !found {
             self.notify(t!("Nothing is chosen in this run.").into());

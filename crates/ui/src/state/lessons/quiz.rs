@@ -106,14 +106,10 @@ impl Page {
     /// motion, jumps ahead to the next question or answer. Returns whether playback has stopped for the quiz.
     pub(in crate::state) fn pause_for_question(&mut self, next_note: Option<usize>) -> bool {
         self.find_questions();
-        let due = {
-            let run = &*self.run();
-            let now = run.cursor();
-            let mut all = self.questions(run, next_note).iter();
-            let due = all.find(|its| its.steps == now.steps && its.time <= now.time);
-            due.cloned()
-        };
-        if let Some(question) = due {
+        let now = self.run().cursor();
+        let mut all = self.questions(&self.run(), next_note).iter();
+        let due = all.find(|its| its.steps == now.steps && its.time <= now.time);
+        if let Some(question) = due.cloned() {
             self.ask(question, next_note);
             return true;
         }
@@ -128,13 +124,11 @@ impl Page {
         if stop.is_none() {
             return false;
         }
-        let arrived = {
-            let mut session = self.session.borrow_mut();
-            let room = room(&session);
-            let run = session.run_mut();
-            while !has_reached(run, stop) && !is_full(run, room) && run.step() {}
-            has_reached(run, stop)
-        };
+        let room = room(&self.session.borrow());
+        let mut run = self.run_mut();
+        while !has_reached(&run, stop) && !is_full(&run, room) && run.step() {}
+        let arrived = has_reached(&run, stop);
+        drop(run);
         if arrived {
             self.arrive_at_question();
         }
@@ -168,13 +162,9 @@ impl Page {
             }
             return;
         }
-        let due = {
-            let run = &*self.run();
-            let steps = run.cursor().steps;
-            let mut all = self.questions(run, next_note).iter();
-            all.find(|question| question.steps == steps).cloned()
-        };
-        if let Some(question) = due {
+        let steps = self.run().cursor().steps;
+        let mut all = self.questions(&self.run(), next_note).iter();
+        if let Some(question) = all.find(|question| question.steps == steps).cloned() {
             self.ask(question, next_note);
         }
     }
@@ -271,11 +261,8 @@ impl Page {
             self.resume_lesson();
         }
         self.find_questions();
-        let is_over = {
-            let run = &*self.run();
-            let last = self.questions(run, None).last();
-            last.is_some_and(|last| last.steps < run.cursor().steps)
-        };
+        let last = self.questions(&self.run(), None).last();
+        let is_over = last.is_some_and(|last| last.steps < self.run().cursor().steps);
         if is_over && self.teaching.asked.is_none() {
             self.notes.next_stop = None;
             self.go_to_start();

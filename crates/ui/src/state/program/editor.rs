@@ -50,10 +50,8 @@ impl Page {
 
     /// Returns the document with all of its runs.
     pub fn document(&self) -> Document {
-        let (mut document, session) = (
-            Document::clone(&self.editor.document),
-            self.session.borrow(),
-        );
+        let mut document = Document::clone(&self.editor.document);
+        let session = self.session.borrow();
         document.order = self.editor.order.lasting();
         if self.editor.has_run {
             let runs = Vec::from_iter(session.runs().iter().map(|it| document.stored(it)));
@@ -154,7 +152,7 @@ impl Page {
     /// Returns the lines to highlight: those of the selected message, or else of the last step.
     pub fn marks(&self) -> Marks {
         let run = &*self.run();
-        let (run, mut marks) = (run, Marks::default());
+        let mut marks = Marks::default();
         if !self.is_current() {
             return marks;
         }
@@ -341,7 +339,7 @@ impl Page {
             }
             match self.is_manual() && self.is_idle() {
                 true => drop(self.act()),
-                false => drop(self.session.borrow_mut().run_mut().step()),
+                false => drop(self.run_mut().step()),
             }
             if cursor(self) == before {
                 break;

@@ -217,8 +217,7 @@ impl Page {
     /// Returns the shown run with the commands and notes restored that earlier code edits have dropped, unless the user
     /// has changed the run since.
     fn unabridged_run(&self) -> Option<&Run> {
-        let run = &*self.run();
-        let shown = run;
+        let shown = &*self.run();
         let is_shown = |run: &Run| {
             run.line_id() == shown.line_id()
                 && run.is_same_choice(shown)

@@ -58,10 +58,10 @@ impl Page {
             }),
             HistoryAction::NameBranch(id, name) => {
                 // Do nothing if the branch has been deleted in the meantime.
-                let _ = self.session.borrow_mut().run_mut().rename_branch(id, &name);
+                let _ = self.run_mut().rename_branch(id, &name);
             }
             HistoryAction::DeleteBranch(id) => {
-                let deleted = self.session.borrow_mut().run_mut().delete(id);
+                let deleted = self.run_mut().delete(id);
                 match deleted {
                     Ok(()) => self.pause(),
                     Err(error) => self.refuse(&error),
@@ -82,7 +82,7 @@ impl Page {
         what: &str,
         select: impl FnOnce(&mut Session) -> bool,
     ) -> bool {
-        let left = self.session.borrow().run().id();
+        let left = self.run().id();
         let is_switched = select(&mut self.session.borrow_mut());
         if is_switched {
             self.record_switch(what, left);
@@ -99,33 +99,22 @@ impl Page {
         self.stage.selected = None;
         self.stage.picked.clear();
         self.drop_proposed_drafts();
-        {
-            let session = self.session.borrow();
-            let run = session.run();
-            // If the user had already played past the scenario's end, do not stop there again.
-            self.time.past_end = run.cursor().time > run.scenario().until;
-        }
+        // If the user had already played past the scenario's end, do not stop there again.
+        let is_past_end = self.run().cursor().time > self.scenario().until;
+        self.time.past_end = is_past_end;
         self.pause();
     }
 
     /// Returns a description of what Undo would take back.
     pub fn undoable(&self) -> Option<String> {
-        let session = self.session.borrow();
-        describe(
-            &session,
-            self.command_to_undo(&session),
-            &self.history.undo_stack,
-        )
+        let (session, stack) = (self.session.borrow(), &self.history.undo_stack);
+        describe(&session, self.command_to_undo(&session), stack)
     }
 
     /// Returns a description of what Redo would bring back.
     pub fn redoable(&self) -> Option<String> {
-        let session = self.session.borrow();
-        describe(
-            &session,
-            self.command_to_redo(&session),
-            &self.history.redo_stack,
-        )
+        let (session, stack) = (self.session.borrow(), &self.history.redo_stack);
+        describe(&session, self.command_to_redo(&session), stack)
     }
 
     /// Returns the command that Undo would take back: the run's last command, even if the user has rewound past it.
@@ -157,11 +146,7 @@ impl Page {
     /// Records the switch away from the run `left` as the next thing to undo, if that run is still in the session.
     /// Without this step, Undo would go on to change `left` while it is not shown.
     pub(in crate::state) fn record_switch(&mut self, what: &str, left: RunId) {
-        let is_saved = {
-            let session = self.session.borrow();
-            session.run().id() != left && session.get(left).is_some()
-        };
-        if is_saved {
+        if self.run().id() != left && self.session.borrow().get(left).is_some() {
             self.record_edit(what.into(), SavedState::Run(left));
         }
     }
@@ -274,7 +259,7 @@ impl Page {
 
     /// Applies an undo or redo step, and returns the step that reverses it.
     fn restore(&mut self, UndoStep { what, target, .. }: UndoStep) -> Option<UndoStep> {
-        let current = self.session.borrow().run().id();
+        let current = self.run().id();
         if !self.session.borrow_mut().show(target.run()) {
             return None;
         }
@@ -288,7 +273,7 @@ impl Page {
             SavedState::Placed(run, places) => {
                 let now = self.scenario().places.clone();
                 for (id, place) in (0..).map(ProcessId).zip(places) {
-                    self.session.borrow_mut().run_mut().move_process(id, place);
+                    self.run_mut().move_process(id, place);
                 }
                 SavedState::Placed(run, now)
             }
@@ -306,14 +291,14 @@ impl Page {
             }
             // The run that replaced the old one has made progress since. Keep it in the session (`true`), and add the
             // old run beside it.
-            SavedState::Replaced(old) if !self.session.borrow().run().is_fresh() => {
+            SavedState::Replaced(old) if !self.run().is_fresh() => {
                 self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);
                 self.substitute_run(old.was);
                 SavedState::Run(old.by)
             }
             SavedState::Replaced(old) => {
-                let scenario = self.session.borrow().run().scenario().clone();
+                let scenario = self.scenario();
                 self.put_run(old.scenario, false).ok()?;
                 self.set_narration(narration);
                 SavedState::Replaced(Replaced {
@@ -330,7 +315,7 @@ impl Page {
     /// Redirects all undo steps from a run that is gone to the shown run, so that they can still be undone. Returns the
     /// shown run's id.
     pub(in crate::state) fn substitute_run(&mut self, gone: RunId) -> RunId {
-        let now = self.session.borrow().run().id();
+        let now = self.run().id();
         let changes = self
             .history
             .undo_stack
@@ -355,7 +340,7 @@ impl Page {
                 new = show(name)
             );
             let (is, was) = (name.into(), old);
-            let run = self.session.borrow().run().id();
+            let run = self.run().id();
             let target = SavedState::Renamed(run, Renaming { id, is, was });
             self.record_edit(what, target);
             self.stage.selected = None;
@@ -364,18 +349,12 @@ impl Page {
 
     /// Renames a process and returns its old name. Returns `None` if the new name is invalid or the same.
     fn set_name(&mut self, id: ProcessId, name: &str) -> Option<Arc<str>> {
-        let mut session = self.session.borrow_mut();
-        let run = session.run_mut();
-        let old = run
-            .scenario()
-            .setup
-            .processes
-            .get(usize::from(id.0))?
-            .name
-            .clone();
+        let mut run = self.run_mut();
+        let processes = &run.scenario().setup.processes;
+        let old = processes.get(usize::from(id.0))?.name.clone();
         let taken = run.scenario().setup.id_of(name);
         let renamed = run.built_in_mut()?.rename(id, name);
-        drop(session);
+        drop(run);
         match renamed {
             Ok(()) if *old == *name => None,
             Ok(()) => {
