@@ -54,12 +54,7 @@ impl<'a> Look<'a> {
 
     /// Returns the CSS class that gives a ballot the color and pattern of its proposer.
     pub fn hue(&self, ballot: Ballot) -> &'static str {
-        self.hue_of(ballot.proposer)
-    }
-
-    /// Returns the color class of a proposer.
-    pub fn hue_of(&self, proposer: ProcessId) -> &'static str {
-        CLASSES[Hues(self.setup).of(proposer)]
+        CLASSES[Hues(self.setup).of(ballot.proposer)]
     }
 
     /// Returns the color class of a message: that of its ballot, or of its value if the protocol has no ballots.
@@ -79,7 +74,8 @@ impl<'a> Look<'a> {
 
     fn part(&self, part: &Token) -> Html {
         let (class, text) = match part {
-            Token::Words(words) => (Classes::new(), words.to_string()),
+            Token::Words(words) if Page::HAS_NAMES_IN_WORDS => return self.prose(words),
+            Token::Words(words) => return words.to_string().into(),
             Token::Process(name) => (classes!("name"), name.to_string()),
             Token::Value(text) => (classes!("value"), text.clone()),
             Token::Ballot(ballot, text) | Token::Message(Some(ballot), text) => {
@@ -87,16 +83,8 @@ impl<'a> Look<'a> {
             }
             Token::Message(None, text) => (classes!("ballot"), text.clone()),
         };
-        if class.is_empty() {
-            if Page::HAS_NAMES_IN_WORDS {
-                self.prose(&text)
-            } else {
-                text.into()
-            }
-        } else {
-            // The style sheet isolates a `var`, so that right-to-left letters do not reorder the words around it.
-            html! { <var {class} dir="auto" translate="no">{ text }</var> }
-        }
+        // The style sheet isolates a `var`, so that right-to-left letters do not reorder the words around it.
+        html! { <var {class} dir="auto" translate="no">{ text }</var> }
     }
 
     /// Describes the state of a process, with one phrase per variable.

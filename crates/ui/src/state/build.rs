@@ -17,7 +17,7 @@ use super::{
 };
 
 /// The behavior of a `Page` that differs between the builds. Each build implements it, and the trait of each
-/// feature, in its module `hooks`.
+/// feature, mostly in its module `hooks`.
 ///
 /// A default suits a build that lacks the feature. The constants also let the linker drop the code that a build never
 /// runs.

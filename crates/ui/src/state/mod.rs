@@ -56,14 +56,14 @@ pub use choices::{
     BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
 };
 pub use editing::advice::Advice;
+pub use editing::cluster::crash;
 pub use edition::{enable_tools, has_tools};
 pub use lessons::course::CoursePosition;
 pub use lessons::demo::front_frame;
 pub use lessons::exercise::Suggestion;
 pub use lessons::teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
 pub use notices::{Notice, Offer};
-pub use page::CalmRevision;
-pub use page::{Page, Playback, SideBySide};
+pub use page::{CalmRevision, Page, Playback, SideBySide};
 pub use playback::clock::Clock;
 pub use playback::forecast::{Forecast, Mark, violation};
 pub use playback::log_room;

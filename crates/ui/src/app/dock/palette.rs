@@ -16,6 +16,7 @@ use crate::simulation::Roles;
 use super::ghost::{Ghost, ghost};
 use crate::app::browser::focus::focus_new;
 use crate::app::stage::Positions;
+use crate::app::stage::drag::screen;
 use crate::app::state::{Action, ClusterAction, Dispatch, Editing, Page};
 use crate::app::widgets::drawing::shared;
 use crate::app::widgets::icon::{Icon, icon};
@@ -40,14 +41,13 @@ pub struct PaletteProps {
 #[derive(Clone, Copy, PartialEq)]
 struct Drag {
     roles: Roles,
-    origin: (f64, f64),
-    now: (f64, f64),
+    origin: Point,
+    now: Point,
 }
 
 impl Drag {
     fn is_far(&self) -> bool {
-        let (dx, dy) = (self.now.0 - self.origin.0, self.now.1 - self.origin.1);
-        length(dx, dy) >= SLACK
+        length(self.now.x - self.origin.x, self.now.y - self.origin.y) >= SLACK
     }
 }
 
@@ -163,7 +163,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
     };
     let drag = handlers.drag.borrow().filter(Drag::is_far);
     let ghost = drag.zip(handlers.ghost.borrow().as_ref()).map(|(drag, ghost)| {
-        let (x, y) = drag.now;
+        let Point { x, y } = drag.now;
         let offset = Point {
             x: x - ghost.center.x,
             y: y - ghost.center.y,
@@ -196,18 +196,14 @@ fn role_icon(roles: Roles) -> Icon {
     }
 }
 
-fn screen(event: &PointerEvent) -> (f64, f64) {
-    (f64::from(event.client_x()), f64::from(event.client_y()))
-}
-
 /// Returns the place where a process dropped at this screen position lands, if that is on the stage.
-fn landing_place(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
+fn landing_place(svg: &Element, page: &Page, roles: Roles, at: Point) -> Option<Place> {
     let area = svg.get_bounding_client_rect();
-    contains(&area, x, y).then(|| {
+    contains(&area, at.x, at.y).then(|| {
         let Layout { frame, places, .. } = page.layout(Frame::new(area.width(), area.height()));
         let at = Point {
-            x: x - area.left(),
-            y: y - area.top(),
+            x: at.x - area.left(),
+            y: at.y - area.top(),
         };
         let positions = Positions::of(page, places.into());
         positions.landing(frame, (at, frame.shape(roles)), None)

@@ -38,7 +38,7 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes
             } else if has_notes && count > 1 {
                 { progress(page.current_or_next_note(run), count) }
             }
-            { open(Some(page)) }
+            { open(page) }
         </div>
     }
 }
@@ -99,10 +99,9 @@ fn progress(at: Option<usize>, count: usize) -> Html {
     html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> }
 }
 
-/// Draws the link that opens the shown run in the full playground. If `page` is `None`, the link opens the playground
-/// without a run.
-pub(super) fn open(page: Option<&Page>) -> Html {
-    open_in_playground(&page.map_or("./".into(), PARTS.sharing.playground_url))
+/// Draws the link that opens the shown run in the full playground.
+pub(super) fn open(page: &Page) -> Html {
+    open_in_playground(&(PARTS.sharing.playground_url)(page))
 }
 
 /// Draws the link that opens this URL of the playground in a new tab.

@@ -21,7 +21,7 @@ use crate::app::widgets::buttons::press;
 use crate::base::t;
 use crate::view::address::Controls;
 
-use super::bar::{bar, open};
+use super::bar::{bar, open, open_in_playground};
 use crate::app::state::has_tools;
 
 /// Draws an embed with the controls that its URL asks for. `timeline` is shown only with full controls.
@@ -42,7 +42,7 @@ pub fn embedded(
             <main class="figure">
                 <p class={if waits { "absent" } else { "absent wrong" }} role={if waits { "status" } else { "alert" }}>
                     { if waits { t!("The playground is loading…") } else { why } }
-                    if !waits { { open(None) } }
+                    if !waits { { open_in_playground("./") } }
                 </p>
             </main>
         };
@@ -55,7 +55,7 @@ pub fn embedded(
     let hidden = kind == Controls::None;
     let title = page.run().shown_title();
     html! {
-        <main class={embed_classes(kind)}>
+        <main class={classes!("figure", (kind == Controls::Full).then_some("full"), hidden.then_some("none"))}>
             <h1 class="unseen">{ title }</h1>
             if full { { dock(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
@@ -77,22 +77,13 @@ pub fn embedded(
                 if has_diagram { { timeline.clone() } }
                 <div class="onward">
                     <button type="button" aria-expanded={has_diagram.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
-                    { open(Some(page)) }
+                    { open(page) }
                 </div>
             } else if !hidden {
                 { bar(page, dispatch, painter, notes_apply(page)) }
             }
             { spoken_messages(page) }
         </main>
-    }
-}
-
-/// Returns the CSS classes of an embed with these controls.
-fn embed_classes(kind: Controls) -> &'static str {
-    match kind {
-        Controls::Full => "figure full",
-        Controls::Minimal => "figure",
-        Controls::None => "figure none",
     }
 }
 

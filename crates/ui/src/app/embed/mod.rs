@@ -7,12 +7,10 @@
 mod bar;
 mod dialog;
 mod document;
-mod event;
 mod layout;
 mod post;
 
 pub use bar::open_in_playground;
 pub use dialog::author;
-pub use event::element_event;
 pub use layout::embedded;
-pub use post::HostBridge;
+pub use post::{HostBridge, element_event};

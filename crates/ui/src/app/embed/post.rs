@@ -51,7 +51,11 @@ use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 
 use super::dialog;
 use super::document::{fit_to_paper, load_print_styles, show_title};
-use super::event::element_event;
+
+/// Creates an event of the embed element, as the pair of its name and its detail.
+pub fn element_event(name: &str, detail: JsValue) -> JsValue {
+    Array::of2(&name.into(), &detail).into()
+}
 
 /// Creates an `error` event for the host page.
 fn error(message: &str) -> JsValue {
@@ -228,7 +232,7 @@ impl Host {
 
     /// Sends the host page the events, replies and height that are new since the last rendering. `complaints` are the
     /// errors in the URL's parameters, which are sent once.
-    fn report(self: &Rc<Self>, complaints: &[String]) {
+    fn report(&self, complaints: &[String]) {
         // Wait until the host page has greeted, and until a program's pending steps are computed.
         if self.origin.borrow().is_none() || self.page.borrow().is_stalled() {
             return;
@@ -307,7 +311,7 @@ impl Host {
         }
     }
 
-    fn on_message(self: &Rc<Self>, event: &MessageEvent) {
+    fn on_message(&self, event: &MessageEvent) {
         let data = event.data();
         let from = event.source().map(JsValue::from);
         // Any page with a reference to this window can post to it, so accept only our own messages from the parent.

@@ -14,7 +14,7 @@ use crate::history::{LineId, Run};
 use crate::simulation::{Envelope, Names, Phrase};
 
 use super::message_list::arrival;
-use crate::app::state::{Mode, Page, Playback};
+use crate::app::state::{Mode, Page, PlaybackProps};
 
 /// The interval between updates during playback, in milliseconds. The messages change faster than anyone can listen.
 const INTERVAL: u32 = 500;
@@ -24,23 +24,16 @@ pub fn spoken_messages(page: &Page) -> Html {
     html! { <SpokenMessages playback={page.playback()} /> }
 }
 
-#[derive(Properties, PartialEq)]
-struct SpokenMessagesProps {
-    playback: Playback,
-}
-
 /// The list. There may be a thousand messages, of which a few change at a time, so its nodes are updated directly
 /// instead of rendered by Yew.
 #[component]
-fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
+fn SpokenMessages(props: &PlaybackProps) -> Html {
     let list = use_node_ref();
     let entries = use_mut_ref(Entries::default);
     let later = use_mut_ref(|| None);
     let pending = use_memo((), |()| Cell::new(false));
     let session = props.playback.session.borrow();
-    let run = session.run();
-    let cluster = run.cluster();
-    let count = cluster.count_under_way();
+    let count = session.run().cluster().count_under_way();
     {
         let (list, playback) = (list.clone(), props.playback.clone());
         use_effect(move || {

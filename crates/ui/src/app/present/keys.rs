@@ -29,7 +29,7 @@ pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
                 return;
             }
             let key = event.key();
-            let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+            let target = event.target_dyn_into::<Element>();
             let on_button = target.is_some_and(|it| it.matches("button").unwrap_or_default());
             // Leave function keys to the browser, except F5, which presentation remotes send without meaning a reload.
             if key.len() > 1 && key.starts_with('F') && key != "F5" {
@@ -53,16 +53,13 @@ pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
                 dispatch.dispatch(action);
             }
         };
-        let window = web_sys::window();
-        let listener = window.map(|window| {
-            let options = EventListenerOptions {
-                phase: gloo_events::EventListenerPhase::Capture,
-                passive: false,
-            };
-            EventListener::new_with_options(&window, "keydown", options, move |event| {
-                handler(event.unchecked_ref());
-            })
-        });
+        let options = EventListenerOptions {
+            phase: gloo_events::EventListenerPhase::Capture,
+            passive: false,
+        };
+        let onkey = move |event: &Event| handler(event.unchecked_ref());
+        let listener = web_sys::window()
+            .map(|window| EventListener::new_with_options(&window, "keydown", options, onkey));
         move || drop(listener)
     });
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::app::browser::size::use_size;
 use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::look::Look;
-use crate::app::state::Playback;
+use crate::app::state::PlaybackProps;
 use crate::base::t;
 use crate::diagram::Diagram;
 use crate::history::{LineId, Run};
@@ -17,11 +17,6 @@ use crate::view::letters::width;
 
 /// The font size of the labels, as a fraction of the strip's height.
 const LETTERS: f64 = 0.34;
-
-#[derive(Properties, PartialEq, Clone)]
-pub struct StripProps {
-    pub playback: Playback,
-}
 
 /// The space-time diagram of all events up to the displayed moment, which is updated incrementally.
 #[derive(Default)]
@@ -48,7 +43,7 @@ impl Past {
 
 /// The timeline strip.
 #[component]
-pub fn Strip(props: &StripProps) -> Html {
+pub fn Strip(props: &PlaybackProps) -> Html {
     let playback = use_throttled(&props.playback, READABLE);
     let svg = use_node_ref();
     let size = use_size(&svg);
@@ -78,7 +73,7 @@ pub fn Strip(props: &StripProps) -> Html {
         };
         let fits = width(&text, letters) + letters < to - from;
         html! {
-            <g class={look.hue_of(phase.ballot.proposer)}>
+            <g class={look.hue(phase.ballot)}>
                 <rect x={px(from)} y="0" width={px((to - from - 2.0).max(1.0))} height={px(high)} rx={px(high * 0.15)} />
                 if fits { <text x={px(from + letters * 0.5)} y={px(high * 0.44)}>{ text }</text> }
             </g>

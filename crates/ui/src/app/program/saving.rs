@@ -48,13 +48,10 @@ fn copy_id(page: &Page) -> Option<String> {
 impl Saver {
     /// Restores a reader's edits after an embedded page is reloaded, as one edit that can be undone.
     fn restore(&mut self) -> Vec<Action> {
-        let copy = self
-            .page
-            .as_ref()
-            .and_then(|it| storage::saved(&copy_id(it)?));
-        Vec::from_iter(
-            copy.map(|it| Action::Code(CodeAction::Request(Request::Replace(it.source)))),
-        )
+        let id = self.page.as_ref().and_then(copy_id);
+        let copy = id.and_then(|id| storage::saved(&id));
+        let replace = copy.map(|it| CodeAction::Request(Request::Replace(it.source)));
+        Vec::from_iter(replace.map(Action::Code))
     }
 
     /// Saves the document, and returns the actions that follow from that.

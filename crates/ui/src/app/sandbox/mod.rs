@@ -6,7 +6,6 @@ pub mod cards;
 pub mod inspector;
 pub mod next_actions;
 pub mod popover;
-pub mod process_keys;
 pub mod propose;
 mod selection_bar;
 pub mod suggestions;

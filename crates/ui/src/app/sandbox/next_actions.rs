@@ -104,9 +104,8 @@ fn use_gestures(
             has_replies: false,
         })
     };
-    painter
-        .onpreview
-        .replace(preview.reform(move |message: Option<MessageId>| message.map(alone)));
+    let onpreview = preview.reform(move |id: Option<MessageId>| id.map(alone));
+    painter.onpreview.replace(onpreview);
     let (painter, dispatch) = (painter.clone(), dispatch.clone());
     let onpoint = preview.reform(move |gesture: Option<Gesture>| {
         painter.light(gesture.as_ref().and_then(Gesture::message));

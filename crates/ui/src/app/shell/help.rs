@@ -16,14 +16,8 @@ use crate::app::widgets::dialog::dialog;
 
 /// Draws the dialog and its button.
 pub fn help(page: &Page, dispatch: &Dispatch) -> Html {
-    let protocol = page.scenario().setup.protocol;
-    dialog(
-        Dialog::Help,
-        None,
-        page,
-        dispatch,
-        || html! { <Help {protocol} /> },
-    )
+    let content = || html! { <Help protocol={page.scenario().setup.protocol} /> };
+    dialog(Dialog::Help, None, page, dispatch, content)
 }
 
 #[derive(Properties, PartialEq)]

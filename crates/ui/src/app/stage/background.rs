@@ -52,19 +52,13 @@ struct Gesture {
 
 /// The pointer handlers for the stage's SVG element.
 pub(super) struct Background {
-    gesture: Rc<RefCell<Gesture>>,
+    /// The partition line being drawn.
+    pub(super) line: Option<(Point, Point)>,
     pub(super) down: Callback<PointerEvent>,
     pub(super) pointer_move: Callback<PointerEvent>,
     pub(super) up: Callback<PointerEvent>,
     pub(super) cancel: Callback<PointerEvent>,
     pub(super) menu: Callback<MouseEvent>,
-}
-
-impl Background {
-    /// Returns the partition line being drawn.
-    pub(super) fn line(&self) -> Option<(Point, Point)> {
-        self.gesture.borrow().line
-    }
 }
 
 /// Creates the handlers for panning, pinching, partitioning and clicking.
@@ -108,7 +102,7 @@ pub(super) fn use_background(
         Callback::from(move |event: PointerEvent| what(&stage, &event))
     };
     Background {
-        gesture,
+        line: gesture.borrow().line,
         down: handler(Stage::down),
         pointer_move: handler(Stage::pointer_move),
         up: handler(Stage::up),

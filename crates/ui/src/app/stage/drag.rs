@@ -342,7 +342,8 @@ impl Positions {
     }
 }
 
-fn screen(event: &web_sys::MouseEvent) -> Point {
+/// Returns the pointer's position in the window.
+pub fn screen(event: &web_sys::MouseEvent) -> Point {
     Point {
         x: f64::from(event.client_x()),
         y: f64::from(event.client_y()),

@@ -25,12 +25,12 @@ use crate::base::{ProcessId, t};
 use crate::diagram::lanes::rank;
 use crate::history::Run;
 use crate::scenario::About;
-use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
+use crate::simulation::{Cluster, Command, Envelope, Fact, MessageId, Process, Setup};
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
     Action, ClusterAction, Dispatch, Editing, Mode, Page, Rests, StageItem, Tool, ViewAction,
-    front_frame,
+    crash, front_frame,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -38,7 +38,6 @@ use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::sandbox::popover::{Anchor, popover};
-use crate::app::sandbox::process_keys::act;
 use crate::app::widgets::drawing::markup;
 use crate::view::area::Area;
 use crate::view::description::{Described as _, Moment, Placement};
@@ -148,7 +147,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let stage = use_memo(ByScenario(page.scenario()), |_| {
         RefCell::new(scene::Stage::default())
     });
-    let mut picked = picked(page, background.line(), &positions, frame);
+    let mut picked = picked(page, background.line, &positions, frame);
     picked.extend(dragged.map(|(id, _)| id));
     let mut scene = stage.borrow_mut().scene(
         &moment,
@@ -212,7 +211,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some(crosses) = crosses { <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g> }
             { layers }
             { plans::draw(plans, setup, dispatch) }
-            if let Some((from, to)) = background.line() { <path class="parting" d={format!("M{from}L{to}")} /> }
+            if let Some((from, to)) = background.line { <path class="parting" d={format!("M{from}L{to}")} /> }
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
@@ -260,10 +259,14 @@ fn use_recalled(painter: &Rc<Painter>) -> UseStateHandle<Option<Envelope>> {
 
 /// Returns the frame in which the front page or a presentation lays out a stage of this size, before scaling it.
 fn scaled_frame(page: &Page, size: Frame) -> Option<Frame> {
-    match page.is_demo() {
-        true => Some(front_frame(size)),
-        false => page.teaching.presents.then(|| presentation_frame(size)),
+    if page.is_demo() {
+        return Some(front_frame(size));
     }
+    let by = page
+        .teaching
+        .presents
+        .then(|| magnification(window_size()))?;
+    Some(Frame::new(size.width / by, size.height / by))
 }
 
 /// Collects the messages and timers that the painter animates until the next rendering.
@@ -329,12 +332,6 @@ fn anchor(
             Some(flight.label_area(flight.pose.at))
         }
     }
-}
-
-/// Returns the smaller frame in which a stage of this size is laid out for a presentation, before it is magnified.
-fn presentation_frame(size: Frame) -> Frame {
-    let by = magnification(window_size());
-    Frame::new(size.width / by, size.height / by)
 }
 
 /// Returns the CSS classes for the page's tool and modes.
@@ -445,6 +442,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
             };
             Action::Cluster(ClusterAction::Move(id, frame.place(there)))
         };
+        let give = |command| Action::Cluster(ClusterAction::Do(command));
         let action = match event.key().as_str() {
             // While a tool is active, the arrows move between its targets.
             key if key.starts_with("Arrow") && closest(&event, ".targets-processes").is_some() => {
@@ -458,19 +456,16 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
                 enter_card();
                 Action::View(ViewAction::Select(Some(StageItem::Process(id))))
             }
-            key => {
-                let is = |what: fn(&Process) -> bool| positions.is(id, what);
-                let Some(action) = act(key, id, is(|process| process.up), is(Process::may_retry))
-                else {
-                    return;
-                };
-                if matches!(action, Action::Cluster(ClusterAction::Remove(_))) {
-                    // The focused node is about to disappear. Focus the stage, or the next Tab would start at the top
-                    // of the page.
-                    focus_stage();
-                }
-                action
+            "c" if positions.is(id, |process| process.up) => give(crash(id)),
+            "c" => give(Command::Restart { process: id }),
+            "t" if positions.is(id, Process::may_retry) => give(Command::Timeout { process: id }),
+            "Delete" | "Backspace" => {
+                // The focused node is about to disappear. Focus the stage, or the next Tab would start at the top
+                // of the page.
+                focus_stage();
+                Action::Cluster(ClusterAction::Remove(id))
             }
+            _ => return,
         };
         // Keep the arrows from scrolling the page, and the key from reaching the global shortcuts.
         event.prevent_default();

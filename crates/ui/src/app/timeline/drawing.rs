@@ -7,12 +7,11 @@ use yew::prelude::*;
 
 use crate::Active;
 use crate::app::widgets::drawing::shared;
-use crate::base::ProcessId;
 use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{self, strokes, unscaled};
 use crate::diagram::{Diagram, Filter, Stroke, past, path, tick};
 use crate::history::Run;
-use crate::simulation::{Event, Fact, MessageId, Setup};
+use crate::simulation::{Fact, MessageId, Setup};
 use crate::view::element::Element;
 use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
@@ -111,24 +110,14 @@ pub fn highlighted(
 
 /// Returns the messages in the causal past of the latest event that happened at any process.
 fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
-    let events = run.events();
+    let mut latest = run.events().iter().enumerate().rev();
     // Not every event belongs to a process.
-    let last = events
-        .iter()
-        .enumerate()
-        .rev()
-        .find_map(|(index, event)| Some((process_of(event)?, index)));
-    last.map_or_else(Vec::new, |(process, event)| {
-        past(diagram.strokes(), process, event)
-    })
-}
-
-fn process_of(event: &Event) -> Option<ProcessId> {
-    match &event.fact {
-        Fact::Step { process, .. } => Some(*process),
-        Fact::Delivered(envelope) => Some(envelope.to),
+    let last = latest.find_map(|(index, event)| match &event.fact {
+        Fact::Step { process, .. } => Some((*process, index)),
+        Fact::Delivered(envelope) => Some((envelope.to, index)),
         _ => None,
-    }
+    });
+    last.map_or_default(|(process, event)| past(diagram.strokes(), process, event))
 }
 
 /// Returns the line of the message with this id, if it is in the diagram.

@@ -295,10 +295,10 @@ fn picture(
 ) -> Html {
     let (scale, lanes, filter) = (gestures.scale, gestures.lanes, gestures.filter);
     let (next, count) = (gestures.next, gestures.count);
-    let mut window = gestures.window.borrow_mut();
+    let window = &mut *gestures.window.borrow_mut();
     let (setup, events) = (&run.scenario().setup, run.recorded());
-    let strokes = window.strokes(setup, &margin.order, filter);
     let diagram = &window.diagram;
+    let strokes = window.drawn.strokes(setup, &margin.order, diagram, filter);
     let names = Names::new(setup, run.cluster()).knowing(run.values());
     let marks = diagram.all_marks().iter().copied();
     // If the run replays a trace of the user's own implementation, also mark the event that violates Paxos.

@@ -1,12 +1,8 @@
 //! The time range that the space-time diagram shows, and its cached drawing. A *note* is a caption for one moment of a
 //! run, and a run's `beats` are its notes. The *span* is the visible duration.
 
-use yew::prelude::*;
-
-use crate::diagram::lanes::Lanes;
-use crate::diagram::{Diagram, Filter};
+use crate::diagram::Diagram;
 use crate::history::{LineId, Run, RunId};
-use crate::simulation::Setup;
 use crate::view::geometry::within;
 
 use super::drawing::Chunks;
@@ -23,9 +19,10 @@ const MAX_NOTES_SPAN: f64 = 900.0;
 const SPANS: (f64, f64) = (8.0, 1e7);
 
 /// What decides how much time is shown.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 enum Zoom {
     /// The span covers the run's notes, or has a default.
+    #[default]
     Automatic,
     /// The span covers the whole run, and grows with it.
     Whole,
@@ -34,9 +31,10 @@ enum Zoom {
 }
 
 /// The diagram's state that persists between renderings.
+#[derive(Default)]
 pub(super) struct TimeWindow {
     pub(super) diagram: Diagram,
-    drawn: Chunks,
+    pub(super) drawn: Chunks,
     /// The branch that the diagram shows.
     branch: Option<LineId>,
     /// The first visible time, in milliseconds.
@@ -48,21 +46,6 @@ pub(super) struct TimeWindow {
     zoom: Zoom,
     /// The run that the zoom was chosen for.
     run: Option<RunId>,
-}
-
-impl Default for TimeWindow {
-    fn default() -> Self {
-        Self {
-            diagram: Diagram::default(),
-            drawn: Chunks::default(),
-            branch: None,
-            start: 0.0,
-            span: SPAN,
-            cursor: 0.0,
-            zoom: Zoom::Automatic,
-            run: None,
-        }
-    }
 }
 
 impl TimeWindow {
@@ -106,11 +89,6 @@ impl TimeWindow {
         } else if cursor < self.start || cursor > self.start + self.span * 0.94 {
             self.start = (cursor - self.span * 0.6).max(0.0);
         }
-    }
-
-    /// Draws the lines of the messages that pass the filter.
-    pub(super) fn strokes(&mut self, setup: &Setup, order: &Lanes, filter: Filter) -> Html {
-        self.drawn.strokes(setup, order, &self.diagram, filter)
     }
 
     /// Multiplies the span by a factor, keeping the time `about` in place.

@@ -25,27 +25,26 @@ fn translation<'a>(element: &Element) -> Option<(&'static str, &'a str)> {
 
 /// Appends an element's markup to `nodes`. An element without a tag stands for only its text and its children.
 fn flatten(element: &Element, nodes: &mut Vec<Html>) {
-    if !element.tag.is_empty() {
-        let mut tag = VTag::new(element.tag);
-        for (name, value) in &element.attributes {
-            tag.add_attribute(name, value.clone());
+    if element.tag.is_empty() {
+        nodes.extend((!element.text.is_empty()).then(|| Html::from(element.text.clone())));
+        for child in &element.children {
+            flatten(child, nodes);
         }
-        if let Some((name, value)) = translation(element) {
-            tag.add_attribute(name, value);
-        }
-        let mut children = Vec::new();
-        element
-            .children
-            .iter()
-            .for_each(|child| flatten(child, &mut children));
-        tag.add_children(children);
-        return nodes.push(tag.into());
+        return;
     }
-    nodes.extend((!element.text.is_empty()).then(|| Html::from(element.text.clone())));
-    element
-        .children
-        .iter()
-        .for_each(|child| flatten(child, nodes));
+    let mut tag = VTag::new(element.tag);
+    for (name, value) in &element.attributes {
+        tag.add_attribute(name, value.clone());
+    }
+    if let Some((name, value)) = translation(element) {
+        tag.add_attribute(name, value);
+    }
+    let mut children = Vec::new();
+    for child in &element.children {
+        flatten(child, &mut children);
+    }
+    tag.add_children(children);
+    nodes.push(tag.into());
 }
 
 /// Like [`markup`], but skips rendering while the element is the same `Rc`.
@@ -76,21 +75,14 @@ fn Drawn(props: &DrawnProps) -> Html {
 pub fn append(document: &Document, parent: &Node, element: &Element) -> Option<()> {
     let mut node = parent.clone();
     if !element.tag.is_empty() {
-        let attributes = element
-            .attributes
-            .iter()
-            .map(|(name, value)| (*name, &**value))
-            .chain(translation(element));
-        node = parent
-            .append_child(&svg_element(document, element.tag, &Vec::from_iter(attributes))?.into())
-            .ok()?;
+        let own = element.attributes.iter().map(|(name, it)| (*name, &**it));
+        let attributes = Vec::from_iter(own.chain(translation(element)));
+        let created = svg_element(document, element.tag, &attributes)?;
+        node = parent.append_child(&created).ok()?;
     } else if !element.text.is_empty() {
-        parent
-            .append_child(&document.create_text_node(&element.text))
-            .ok()?;
+        let text = document.create_text_node(&element.text);
+        parent.append_child(&text).ok()?;
     }
-    element
-        .children
-        .iter()
-        .try_for_each(|child| append(document, &node, child))
+    let mut children = element.children.iter();
+    children.try_for_each(|child| append(document, &node, child))
 }

@@ -4,17 +4,25 @@
 //! is this page inside a frame of another site, the *host page*.
 
 use crate::base::t;
-use crate::compare::Comparison;
+use crate::compare::{Comparison, Side, Standing, differing};
 use crate::history::Run;
 use crate::protocol::AnyMutation;
-use crate::scenario::built_in;
+use crate::scenario::{About, built_in};
 
 use crate::state::{Comparing, Editing, Page, shown_branch};
 
-impl Page {
+impl Comparing for Page {
+    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
+        differing(runs)
+    }
+
+    fn standing_as(&self, side: &Side) -> Standing {
+        side.standing(self.run().events().len())
+    }
+
     /// Compares the run with and without the rule that changes it most. If no rule changes the run, compares the
     /// protocol's example lesson instead.
-    pub(super) fn compare_most_telling_rule(&mut self) {
+    fn compare_any_rule(&mut self) {
         let compare = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
         let compared = compare(&self.run());
         match compared {
@@ -36,6 +44,23 @@ impl Page {
         }
     }
 
+    /// Compares the run with and without this rule.
+    fn compare_rule(&mut self, rule: AnyMutation) {
+        let compared =
+            Comparison::of_any_rule(self.compared_example().unwrap_or(&self.run()), rule);
+        match compared {
+            Ok(comparison) => {
+                if self.embed.is_some() {
+                    self.adopt_played_run(&comparison);
+                }
+                self.show_comparison(comparison, None);
+            }
+            Err(error) => self.warn(t!("Cannot compare: {reason}.", reason = error)),
+        }
+    }
+}
+
+impl Page {
     /// Returns the run of the protocol's example lesson, while `compare_any_rule` compares that in place of the user's
     /// run.
     pub fn compared_example(&self) -> Option<&Run> {
@@ -51,21 +76,6 @@ impl Page {
         example.filter(|_| {
             comparison.any_rule.is_some() && self.scenario().id != self.profile().example
         })
-    }
-
-    /// Compares the run with and without this rule.
-    pub(super) fn compare_without(&mut self, rule: AnyMutation) {
-        let compared =
-            Comparison::of_any_rule(self.compared_example().unwrap_or(&self.run()), rule);
-        match compared {
-            Ok(comparison) => {
-                if self.embed.is_some() {
-                    self.adopt_played_run(&comparison);
-                }
-                self.show_comparison(comparison, None);
-            }
-            Err(error) => self.warn(t!("Cannot compare: {reason}.", reason = error)),
-        }
     }
 
     /// Replaces an embed's run with the comparison's copy, which has been simulated to its end. The embed reports that

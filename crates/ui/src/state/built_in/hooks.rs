@@ -6,15 +6,14 @@ use std::sync::Arc;
 
 use super::caption::Lookahead;
 use super::experiment_forecast::ExperimentForecast;
-use crate::compare::{Side, Standing, differing};
 use crate::history::{Run, RunId};
 use crate::protocol::Invariant;
 use crate::protocol::{AnyMutation, ProtocolName};
-use crate::scenario::{About, Narration, Scenario};
+use crate::scenario::{Narration, Scenario};
 use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
 use crate::state::{
-    Action, Advice, Build, Comparing, Editing, Experiment, HistoryEntry, Lessons, ManualDelivery,
-    OpenAction, Page, ReadingPause, Runs,
+    Action, Advice, Build, Editing, Experiment, HistoryEntry, Lessons, ManualDelivery, OpenAction,
+    Page, ReadingPause, Runs,
 };
 use crate::view::address::Wanted;
 use crate::view::barriers::talk;
@@ -185,23 +184,5 @@ impl ManualDelivery for Page {
         self.do_command(Command::Release { message: None });
         // The scenario's end was set for other times than these.
         self.time.past_end = true;
-    }
-}
-
-impl Comparing for Page {
-    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
-        differing(runs)
-    }
-
-    fn standing_as(&self, side: &Side) -> Standing {
-        side.standing(self.run().events().len())
-    }
-
-    fn compare_any_rule(&mut self) {
-        self.compare_most_telling_rule();
-    }
-
-    fn compare_rule(&mut self, rule: AnyMutation) {
-        self.compare_without(rule);
     }
 }

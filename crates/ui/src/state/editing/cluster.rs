@@ -12,7 +12,7 @@ use crate::state::runs::undo_step::SavedState;
 use crate::state::{ClusterAction, Editing, Mode, Page};
 
 /// Returns the command for a crash that keeps the disk.
-pub(in crate::state) fn crash(process: ProcessId) -> Command {
+pub fn crash(process: ProcessId) -> Command {
     let amnesia = Amnesia::NONE;
     Command::Crash { process, amnesia }
 }

@@ -29,12 +29,10 @@ impl Page {
     }
 
     pub(super) fn undo_code(&mut self, action: &HistoryAction) {
-        self.editor
-            .request(if matches!(action, HistoryAction::Undo) {
-                Request::Undo
-            } else {
-                Request::Redo
-            });
+        self.editor.request(match action {
+            HistoryAction::Undo => Request::Undo,
+            _ => Request::Redo,
+        });
     }
 
     /// Records in the undo order what an action has done to the run. `before` is the earlier `undo_depth`.

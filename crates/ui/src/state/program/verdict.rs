@@ -114,11 +114,8 @@ fn coverage(stage: &Stage) -> String {
 
 /// Returns sentences about what a stage's random runs have not reached or could not check.
 fn gaps(stage: &Stage) -> Vec<String> {
-    stage
-        .report
-        .as_ref()
-        .map(|report| report.about.gaps.clone())
-        .unwrap_or_default()
+    let report = stage.report.as_ref();
+    report.map_or_default(|report| report.about.gaps.clone())
 }
 
 /// Explains why not every schedule was searched, if that is so.

@@ -133,11 +133,9 @@ pub(super) fn start(
 /// Builds the request to the worker.
 fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     // Leases and membership changes have fixed models, which take none of the panel's choices.
-    let usual = Bounds::default();
-    let bounds = if Extension::of_scenario(scenario).is_some() {
-        &usual
-    } else {
-        bounds
+    let bounds = match Extension::of_scenario(scenario) {
+        Some(_) => &Bounds::default(),
+        None => bounds,
     };
     // An undefined option takes its default. Drop choices made for another run that do not apply to this protocol.
     let protocol = scenario.setup.protocol;

@@ -10,36 +10,22 @@ use crate::simulation::{Cluster, Command, Setup};
 
 /// Draws the section with the buttons that crash an acceptor and erase its stored state.
 pub fn amnesia(setup: &Setup, cluster: &Cluster, dispatch: &Dispatch, process: ProcessId) -> Html {
+    let crash = |amnesia, label: &'static str| {
+        let crash = Command::Crash { process, amnesia };
+        command_button(cluster, dispatch, crash, label)
+    };
     html! {
         <details>
             <summary>{ t!("Crash with amnesia") }</summary>
             <p class="nothing">{ t!("It loses its stored state.") }</p>
-            { amnesia_actions(setup, cluster, dispatch, process) }
+            // A protocol without ballots has no promise to forget, so offer only the vote.
+            if setup.protocol.has_ballots() {
+                { crash(Amnesia::ALL, t!("Crash, forgetting everything")) }
+                { crash(Amnesia::PROMISE, t!("Crash, forgetting the promise")) }
+            }
+            { crash(Amnesia::VOTE, t!("Crash, forgetting the vote")) }
         </details>
     }
-}
-
-fn amnesia_actions(
-    setup: &Setup,
-    cluster: &Cluster,
-    dispatch: &Dispatch,
-    process: ProcessId,
-) -> Html {
-    let kinds = [
-        (Amnesia::ALL, t!("Crash, forgetting everything")),
-        (Amnesia::PROMISE, t!("Crash, forgetting the promise")),
-        (Amnesia::VOTE, t!("Crash, forgetting the vote")),
-    ];
-    let has_ballots = setup.protocol.has_ballots();
-    // A protocol without ballots has no promise to forget, so offer only the vote.
-    kinds
-        .into_iter()
-        .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
-        .map(|(amnesia, label)| {
-            let crash = Command::Crash { process, amnesia };
-            command_button(cluster, dispatch, crash, label)
-        })
-        .collect()
 }
 
 /// Explains a kind of message, in its sender's words.

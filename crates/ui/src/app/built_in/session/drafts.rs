@@ -17,7 +17,7 @@ const OF_SESSION: &str = "paxos-drafts";
 pub fn save(page: &Page, shows_saved_session: bool) {
     let ids = page.scenario().setup.ids();
     let lines: String = ids.flat_map(|id| [page.draft(id), "\n"]).collect();
-    let _ = tab_session::storage().map(|storage| storage.set_item(OF_TAB, &lines));
+    tab_session::write(OF_TAB, &lines);
     if !shows_saved_session {
         return;
     }
@@ -31,14 +31,14 @@ pub fn save(page: &Page, shows_saved_session: bool) {
 /// Restores the tab's drafts after a reload, or else the saved session's if the page shows that.
 pub fn restore(page: &mut Page, shows_saved_session: bool) {
     let lines = if is_reload() {
-        of_tab()
+        tab_session::read(OF_TAB)
     } else if shows_saved_session {
         of_session()
     } else {
         None
     };
-    let ids = Vec::from_iter(page.scenario().setup.ids());
-    for (id, text) in ids.into_iter().zip(lines.unwrap_or_default().lines()) {
+    let ids = page.scenario().setup.ids();
+    for (id, text) in ids.zip(lines.unwrap_or_default().lines()) {
         if !text.is_empty() {
             page.set_draft(id, text.into());
         }
@@ -49,12 +49,8 @@ pub fn restore(page: &mut Page, shows_saved_session: bool) {
 pub fn of_previous_page(previous: &Session) -> Vec<(Arc<str>, String)> {
     let processes = previous.run().scenario().setup.processes.iter();
     let names = processes.map(|spec| spec.name.clone());
-    let lines = of_tab().unwrap_or_default();
+    let lines = tab_session::read(OF_TAB).unwrap_or_default();
     names.zip(lines.lines().map(Into::into)).collect()
-}
-
-fn of_tab() -> Option<String> {
-    tab_session::storage()?.get_item(OF_TAB).ok()?
 }
 
 fn of_session() -> Option<String> {

@@ -21,8 +21,16 @@ const OPENING: &str = "paxos-tab-opening";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
 
-pub(super) fn storage() -> Option<Storage> {
+fn storage() -> Option<Storage> {
     tab_storage().filter(|_| !is_framed())
+}
+
+pub(super) fn read(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok()?
+}
+
+pub(super) fn write(key: &str, text: &str) {
+    let _ = storage().map(|storage| storage.set_item(key, text));
 }
 
 /// Saves the session for this tab, unless opening the URL's scenario or link again would show the same.
@@ -43,28 +51,25 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
 /// Returns the session that this tab saved before the current page loaded. It is removed from storage first, so that a
 /// bad session cannot crash the page on every load.
 pub fn take() -> Option<Session> {
-    let storage = storage()?;
-    let saved = storage.get_item(KEY).ok()??;
-    storage.remove_item(KEY).ok()?;
-    if reloaded().is_some() {
-        recognize_session(&storage.get_item(OWN).ok().flatten().unwrap_or_default());
+    let saved = read(KEY)?;
+    storage()?.remove_item(KEY).ok()?;
+    if is_reloaded() {
+        recognize_session(&read(OWN).unwrap_or_default());
     }
     Session::restore(&saved).ok()
 }
 
 /// Saves which run was checked, if the page shows its counterexample.
 pub fn save_checked_run(page: &Page) {
-    let checked = page
-        .checked_run()
-        .and_then(|id| page.session.borrow().number_of(id));
-    let _ = storage().map(|it| it.set_item(CHECKED, &checked.unwrap_or(0).to_string()));
+    let session = page.session.borrow();
+    let checked = page.checked_run().and_then(|id| session.number_of(id));
+    write(CHECKED, &checked.unwrap_or(0).to_string());
 }
 
 /// Links a counterexample to the run that was checked again, after a reload.
 pub fn restore_checked_run(page: &mut Page) {
-    let saved = storage().and_then(|storage| storage.get_item(CHECKED).ok()?);
     if is_reload()
-        && let Some(Ok(number)) = saved.map(|it| it.parse())
+        && let Some(Ok(number)) = read(CHECKED).map(|it| it.parse())
     {
         page.set_checked_run(number);
     }
@@ -72,14 +77,14 @@ pub fn restore_checked_run(page: &mut Page) {
 
 /// Returns whether this page is the reload of one that had opened. If that had failed, its URL still has to be opened.
 pub fn is_reload() -> bool {
-    reloaded().is_some() && !has(OPENING)
+    is_reloaded() && read(OPENING).is_none()
 }
 
 /// Records that a page has started to open its URL, unless it is a reload.
 pub fn begin_opening() {
-    let _ = storage()
-        .filter(|_| reloaded().is_none())
-        .map(|it| it.set_item(OPENING, ""));
+    if !is_reloaded() {
+        write(OPENING, "");
+    }
 }
 
 /// Records that the page has opened.
@@ -87,11 +92,7 @@ pub fn finish_opening() {
     let _ = storage().map(|it| it.remove_item(OPENING));
 }
 
-fn has(key: &str) -> bool {
-    storage().is_some_and(|it| matches!(it.get_item(key), Ok(Some(_))))
-}
-
-fn reloaded() -> Option<f64> {
-    let navigation = get(&web_sys::window()?.performance()?.into(), "navigation");
-    number(&navigation, "type").filter(|&kind| kind == RELOAD)
+fn is_reloaded() -> bool {
+    let performance = web_sys::window().and_then(|window| window.performance());
+    performance.is_some_and(|it| number(&get(&it, "navigation"), "type") == Some(RELOAD))
 }

@@ -21,7 +21,6 @@ use crate::scenario::{COURSE, Scenario};
 /// Draws the header.
 pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> Html {
     let run = &*page.run();
-    let scenario = run.scenario();
     let enter = press(dispatch, Action::Screen(ScreenAction::Enter(Screen::Build)));
     let mut leave = IconButton::new(icondata_lu::LuSquarePen, t!("Open in sandbox"));
     leave.class = "leave";
@@ -32,7 +31,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, theme: Option<&'static str>) -> 
     html! {
         <header class="top lesson">
             { brand(dispatch) }
-            <p class="crumb">{ for place(scenario) }<span>{ shown_title(page, run) }</span></p>
+            <p class="crumb">{ for place(run.scenario()) }<span>{ shown_title(page, run) }</span></p>
             { lessons_button(page, dispatch) }
             { leave.clone() }
             if is_own { { share(page, dispatch) } }

@@ -21,13 +21,8 @@ pub fn trace_dialog(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Validates a trace that is given as text.
 fn check(name: &'static str, text: &str, dispatch: &Dispatch) {
-    validate(
-        Source {
-            name: name.into(),
-            trace: text.into(),
-        },
-        dispatch,
-    );
+    let (name, trace) = (name.into(), text.into());
+    validate(Source { name, trace }, dispatch);
 }
 
 /// Draws the content of the dialog.
