@@ -56,7 +56,7 @@ pub use choices::{
     BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
 };
 pub use editing::advice::Advice;
-pub use editing::cluster::crash;
+pub use editing::cluster::crash_or_restart;
 pub use edition::{enable_tools, has_tools};
 pub use lessons::course::CoursePosition;
 pub use lessons::demo::front_frame;

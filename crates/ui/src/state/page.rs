@@ -198,13 +198,7 @@ impl Page {
         let run = &*self.run();
         let next = match self.time.mode {
             // Rewinding has set its own pace.
-            Mode::Rewinding => {
-                let stop = self
-                    .notes
-                    .next_stop
-                    .and_then(|index| run.beats().get(index));
-                stop.map(|timed_note| timed_note.time)
-            }
+            Mode::Rewinding => self.note_ahead(run).map(|timed_note| timed_note.time),
             _ => {
                 // With nothing in flight, speed up so that the next random fault comes within a second.
                 let fault = self

@@ -93,6 +93,11 @@ pub fn closest(event: &Event, selector: &str) -> Option<Element> {
     target.closest(selector).ok()?
 }
 
+/// Returns an attribute of the nearest element around an event's target that has it.
+pub fn closest_attribute(event: &Event, name: &str) -> Option<String> {
+    closest(event, &format!("[{name}]"))?.get_attribute(name)
+}
+
 /// Returns whether any element of the page has the focus.
 pub fn has_focus() -> bool {
     document().is_some_and(|document| {
@@ -133,10 +138,14 @@ pub fn set_on_root(name: &str, value: Option<&str>) {
 pub fn object<const N: usize>(fields: [(&str, JsValue); N]) -> JsValue {
     let object = Object::new();
     for (name, value) in fields {
-        // Setting a field of a new object cannot fail.
-        let _ = Reflect::set(&object, &JsString::from(name), &value);
+        set(&object, name, value);
     }
     object.into()
+}
+
+/// Sets a field of a plain object, which cannot fail.
+pub fn set(object: &JsValue, name: &str, value: JsValue) {
+    let _ = Reflect::set(object, &JsString::from(name), &value);
 }
 
 /// Returns a field of an object, or `undefined`.

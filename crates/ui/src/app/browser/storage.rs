@@ -22,6 +22,10 @@ pub fn tab_storage() -> Option<Storage> {
 /// The session storage key for the id of the user's JavaScript program that was open last.
 pub const LAST_PROGRAM: &str = "paxos-last-program";
 
+/// The session storage key under which the main page passes a file to the code editor: its name on the first line, and
+/// then its text.
+pub const HANDOVER: &str = "paxos-code-file";
+
 /// Returns the text saved under this key.
 pub fn read(name: &str) -> Option<String> {
     storage()?.get_item(name).ok().flatten()

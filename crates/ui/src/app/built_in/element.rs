@@ -6,13 +6,13 @@
 
 use std::rc::Rc;
 
-use js_sys::{Array, Reflect};
+use js_sys::Array;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
 use super::sharing::parse_authored;
-use crate::app::browser::dom::{get, object};
+use crate::app::browser::dom::{get, object, set};
 use crate::app::embed::element_event;
 use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
 use crate::history::Run;
@@ -34,7 +34,7 @@ fn to_js(value: &impl Serialize) -> JsValue {
 /// Adds fields to an object.
 fn with(target: JsValue, fields: &[(&str, JsValue)]) -> JsValue {
     for (name, value) in fields {
-        let _ = Reflect::set(&target, &(*name).into(), value);
+        set(&target, name, value.clone());
     }
     target
 }

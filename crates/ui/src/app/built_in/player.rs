@@ -9,7 +9,7 @@ use paxos_sim::simulation::Fact;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::app::browser::dom::{closest, document, on_typed, prefers_reduced_motion};
+use crate::app::browser::dom::{closest_attribute, document, on_typed, prefers_reduced_motion};
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::playback::clock::Frames;
@@ -183,8 +183,7 @@ fn selection<P: Described + 'static>(
 ) -> Listeners {
     let (shown, render) = (shown.clone(), render.clone());
     let select = Callback::from(move |event: Event| {
-        let name =
-            closest(&event, "[data-process]").and_then(|it| it.get_attribute("data-process"));
+        let name = closest_attribute(&event, "data-process");
         let id = name.and_then(|name| shown.run.borrow().scenario().setup.id_of(&name));
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
         event.prevent_default();

@@ -50,13 +50,9 @@ fn why_over(run: &Run) -> Option<&'static str> {
 
 /// Draws the Back and Next buttons that move between notes.
 fn note_buttons(page: &Page, run: &Run, dispatch: &Dispatch) -> [Html; 2] {
-    let has_question = page.teaching.asked.is_some();
-    let is_last = !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none();
+    let (is_first, is_last) = (page.note_before(run).is_none(), page.is_at_last_note(run));
     let back = IconButton {
-        off: page
-            .note_before(run)
-            .is_none()
-            .then_some(t!("this is the beginning")),
+        off: is_first.then_some(t!("this is the beginning")),
         ..IconButton::bare(LuStepBack, t!("Back"))
     };
     let next = IconButton {

@@ -122,12 +122,6 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     button.draw(page, dispatch)
 }
 
-/// Returns whether the lesson has reached its last note.
-fn ends(page: &Page, run: &Run) -> bool {
-    let has_question = page.teaching.asked.is_some();
-    !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none()
-}
-
 /// Returns whether the user's changes have made the lesson's steps obsolete.
 fn is_diverted(page: &Page, run: &Run) -> bool {
     page.is_experiment() && (run.is_changed() || run.beats().is_empty())
@@ -207,13 +201,9 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if is_diverted(page, run) {
         return resume(page, dispatch, Some("next returns"));
     }
-    if let Some(back) =
-        to_checked_run(page, dispatch, "next leads returns").filter(|_| ends(page, run))
-    {
-        return back;
-    }
-    if ends(page, run) {
-        return onward_button(page, run, dispatch);
+    if page.is_at_last_note(run) {
+        let back = to_checked_run(page, dispatch, "next leads returns");
+        return back.unwrap_or_else(|| onward_button(page, run, dispatch));
     }
     let onclick = press(dispatch, Action::Lesson(LessonAction::Next));
     html! {
@@ -240,8 +230,8 @@ fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 /// Draws the secondary buttons, at the end of a lesson or during an experiment.
 fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (lesson, is_done) = (position(page), page.exercise_result().is_some());
-    let is_diverted = is_diverted(page, run);
-    let end = lesson.filter(|_| !is_diverted && !is_done && !page.is_trying() && ends(page, run));
+    let (is_diverted, ends) = (is_diverted(page, run), page.is_at_last_note(run));
+    let end = lesson.filter(|_| !is_diverted && !is_done && !page.is_trying() && ends);
     let challenge = end
         .or(lesson.filter(|_| is_done))
         .and_then(CoursePosition::challenge)
@@ -261,7 +251,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let is_caption =
         page.is_trying() && !is_diverted || end.is_some() && takeaway(page, run).is_none();
     // A lesson explains its own outcome, and the sandbox has a card for it.
-    let has_cause = !page.is_sandbox() && !run.is_lesson() && !is_diverted && ends(page, run);
+    let has_cause = !page.is_sandbox() && !run.is_lesson() && !is_diverted && ends;
     html! {
         <div class={classes!("alternatives", (end.is_some() || may_retry).then_some("at-end"))}>
             if let Some(task) = page.suggestion().filter(|_| !is_caption && !is_done && page.checked_run().is_none()) {
@@ -270,7 +260,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             { follow.flatten() }
             if has_cause { { (PARTS.side.cause_of_conflict)(page, dispatch) } }
             if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
-            if !page.is_sandbox() && !ends(page, run) && page.checked_run().is_some() {
+            if !page.is_sandbox() && !ends && page.checked_run().is_some() {
                 { to_checked_run(page, dispatch, "") }
                 if !is_diverted { { skip_to_end(run, dispatch) } }
             }

@@ -1,9 +1,8 @@
 //! Decides where the ballot table goes. The picture of the cluster is laid out first, and the table takes what is left.
 
-use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::app::browser::dom::{ONE_COLUMN, window_size};
+use crate::app::browser::dom::{ONE_COLUMN, on_window, window_size};
 use crate::app::state::Page;
 
 /// The window width from which an embed or a presentation has room for the table beside a full-size stage.
@@ -30,9 +29,7 @@ pub fn use_table_place(page: &Page) -> TablePlace {
     let state = use_state_eq(room);
     let setter = state.setter();
     use_effect_with((), move |()| {
-        let listener = web_sys::window()
-            .map(|window| EventListener::new(&window, "resize", move |_| setter.set(room())));
-        move || drop(listener)
+        on_window("resize", move |_| setter.set(room()))
     });
     match *state {
         (true, _) if page.embed.is_none() && !page.teaching.presents => TablePlace::SideColumn,

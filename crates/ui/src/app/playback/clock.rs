@@ -11,10 +11,11 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::prelude::*;
-use yew::{hook, use_effect_with, use_mut_ref};
+use yew::{UseReducerHandle, hook, use_effect_with, use_memo, use_mut_ref};
 
 use super::painter::Painter;
 use crate::app::browser::dom::is_hidden;
+use crate::app::browser::identity::ByAddress;
 use crate::app::state::{Clock, Dispatch, Page};
 
 /// The maximum real time that one frame can count for, in milliseconds, so that playback does not jump after the page
@@ -66,6 +67,16 @@ pub fn use_clock(
         };
         move || drop(running)
     });
+}
+
+/// Returns a painter that the page's clock drives.
+#[hook]
+pub fn use_painter(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
+    let painter = use_memo((), |()| Painter::default());
+    let moved = painter.clone();
+    let animate = Rc::new(move |instant| moved.animate(instant));
+    use_clock(Some(page), &page.dispatcher(), None, animate);
+    ByAddress(painter)
 }
 
 fn window() -> web_sys::Window {

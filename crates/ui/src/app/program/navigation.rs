@@ -15,17 +15,13 @@ use super::{glue, storage};
 use crate::app::browser::dom::{
     fragment, is_framed, object, on_window, parameters, prefers_reduced_motion, text,
 };
-use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
+use crate::app::browser::storage::{HANDOVER, LAST_PROGRAM, tab_storage};
 use crate::app::import::files::read_text;
 use crate::app::state::program::{Catalog, CodeAction, Document, Kind};
 use crate::app::state::{Action, Dispatch, NoticeAction, OpenAction, Page, ReadError, UserInput};
 use crate::base::shorten;
 use crate::scenario::{limits, sniff};
 use crate::view::address::Wanted;
-
-/// The session storage key under which `app::import::program` passes a file: its name on the first line, and then its
-/// text.
-const HANDOVER: &str = "paxos-code-file";
 
 /// Creates the page, without a document yet.
 pub fn open(wanted: &Wanted) -> Page {

@@ -246,7 +246,7 @@ fn listen(run: &SaverCall) {
             if !storage::unsaved().is_empty() {
                 event.prevent_default();
                 // Older versions of Chrome ask the user to confirm leaving only if this is set.
-                let _ = js_sys::Reflect::set(event, &"returnValue".into(), &"unsaved".into());
+                dom::set(event, "returnValue", "unsaved".into());
             }
         };
         dom::listen(&window, "beforeunload", warn).forget();

@@ -12,7 +12,7 @@ use web_sys::CustomEvent;
 use yew::prelude::*;
 
 use super::markup::on_code;
-use crate::app::browser::dom::{number, object, text};
+use crate::app::browser::dom::{number, object, set, text};
 use crate::app::browser::focus::focusing;
 use crate::app::state::program::CodeAction;
 use crate::app::state::{Dispatch, Page};
@@ -135,8 +135,7 @@ impl Exporter {
 
 /// Answers a request from `www/author.js` or `www/export.js` by filling in the event's `detail` with the shown program.
 pub fn answer_author(page: &Page, event: &CustomEvent) {
-    let put =
-        |name: &str, value: JsValue| drop(Reflect::set(&event.detail(), &name.into(), &value));
+    let put = |name: &str, value: JsValue| set(&event.detail(), name, value);
     put("title", page.shared_title().into());
     put("protocol", "program".into());
     if Reflect::has(&event.detail(), &"session".into()).unwrap_or_default() {

@@ -4,11 +4,11 @@
 use std::rc::Rc;
 
 use icondata_lu as lu;
-use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
-use web_sys::{HtmlInputElement, Url, Window};
+use web_sys::{HtmlInputElement, Url};
 use yew::prelude::*;
 
+use crate::app::browser::dom::get;
 use crate::app::browser::focus::focus;
 use crate::app::rich_text::th;
 use crate::app::widgets::buttons::{manual_link, press};
@@ -82,16 +82,11 @@ pub fn here() -> String {
 /// Copies a text to the clipboard, and tells `then` whether that worked. It fails if there is no clipboard, as in a
 /// frame or without HTTPS.
 pub fn copy(text: &str, then: Callback<bool>) {
-    let clipboard = web_sys::window()
-        .map(|window: Window| window.navigator())
-        .filter(|navigator| {
-            let clipboard = Reflect::get(navigator, &"clipboard".into());
-            clipboard.is_ok_and(|clipboard| clipboard.is_object())
-        })
-        .map(|navigator| navigator.clipboard());
-    let Some(clipboard) = clipboard else {
+    let navigator = web_sys::window().map(|window| window.navigator());
+    let Some(navigator) = navigator.filter(|it| get(it, "clipboard").is_object()) else {
         return then.emit(false);
     };
+    let clipboard = navigator.clipboard();
     let refused = then.clone();
     let done = Closure::once(move |_: JsValue| then.emit(true));
     let refused = Closure::once(move |_: JsValue| refused.emit(false));

@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::browser::dom::closest;
+use crate::app::browser::dom::{closest, closest_attribute};
 use crate::app::browser::wheel::{factor, use_wheel};
 use crate::app::playback::painter::Painter;
 use crate::app::state::{
@@ -317,7 +317,7 @@ impl Stage {
         };
         flight
             .or_else(marker)
-            .or_else(|| link(&closest(event, "[data-link]")?))
+            .or_else(|| link(&closest_attribute(event, "data-link")?))
     }
 
     /// Opens the card of the item under a right click.
@@ -383,8 +383,7 @@ pub(super) fn message(flight: &Element) -> Option<StageItem> {
     Some(StageItem::Message(MessageId(id)))
 }
 
-fn link(way: &Element) -> Option<StageItem> {
-    let ends = way.get_attribute("data-link")?;
+fn link(ends: &str) -> Option<StageItem> {
     let (from, to) = ends.split_once(' ')?;
     let id = |text: &str| text.parse().ok().map(ProcessId);
     Some(StageItem::Link(id(from)?, id(to)?))

@@ -30,7 +30,7 @@ use crate::view::broadcasts::left_behind;
 
 use super::state::{
     Action, ClusterAction, Dispatch, Editing, Mode, Page, Rests, StageItem, Tool, ViewAction,
-    crash, front_frame,
+    crash_or_restart, front_frame,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -456,8 +456,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
                 enter_card();
                 Action::View(ViewAction::Select(Some(StageItem::Process(id))))
             }
-            "c" if positions.is(id, |process| process.up) => give(crash(id)),
-            "c" => give(Command::Restart { process: id }),
+            "c" => give(crash_or_restart(id, positions.is(id, |process| process.up))),
             "t" if positions.is(id, Process::may_retry) => give(Command::Timeout { process: id }),
             "Delete" | "Backspace" => {
                 // The focused node is about to disappear. Focus the stage, or the next Tab would start at the top

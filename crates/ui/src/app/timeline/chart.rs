@@ -3,12 +3,11 @@
 
 use std::sync::LazyLock;
 
-use js_sys::Reflect;
 use wasm_bindgen::JsCast;
 use web_sys::{CustomEvent, Event};
 use yew::prelude::*;
 
-use crate::app::browser::dom::{get, number, parameters};
+use crate::app::browser::dom::{get, number, parameters, set};
 use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, Page, Playback, TimeAction};
 use crate::history::Run;
@@ -46,7 +45,7 @@ pub fn answer_chart(page: &Page, dispatch: &Dispatch, event: &Event) {
     }
     let Some(events) = number(&detail, "events").map(|it| it as usize) else {
         let (name, answer) = (PARTS.sharing.chart)(&page.run(), &detail);
-        return drop(Reflect::set(&detail, &name.into(), &answer.into()));
+        return set(&detail, name, answer.into());
     };
     if events > page.run().recorded().len() {
         let time = number(&detail, "time").unwrap_or_default();

@@ -12,9 +12,18 @@ use crate::state::runs::undo_step::SavedState;
 use crate::state::{ClusterAction, Editing, Mode, Page};
 
 /// Returns the command for a crash that keeps the disk.
-pub fn crash(process: ProcessId) -> Command {
+pub(in crate::state) fn crash(process: ProcessId) -> Command {
     let amnesia = Amnesia::NONE;
     Command::Crash { process, amnesia }
+}
+
+/// Returns the command that crashes a running process, or restarts one that is down.
+pub fn crash_or_restart(process: ProcessId, is_up: bool) -> Command {
+    if is_up {
+        crash(process)
+    } else {
+        Command::Restart { process }
+    }
 }
 
 impl Page {

@@ -3,7 +3,7 @@
 use crate::base::ProcessId;
 use crate::simulation::{Command, Selector};
 
-use super::cluster::crash;
+use super::cluster::crash_or_restart;
 use crate::state::{Action, ClusterAction, Mode, Page, StageItem, Tool, ViewAction};
 
 impl Page {
@@ -14,10 +14,8 @@ impl Page {
         };
         let command = match (self.stage.tool, item) {
             (Tool::Crash, StageItem::Process(process)) => {
-                match self.run().cluster().process(process) {
-                    Some(found) if found.up => crash(process),
-                    _ => Command::Restart { process },
-                }
+                let is_up = self.run().cluster().process(process).map(|it| it.up);
+                crash_or_restart(process, is_up == Some(true))
             }
             (Tool::Drop, StageItem::Message(id)) => Command::Drop {
                 message: Selector::Id(id),

@@ -7,7 +7,7 @@ use crate::simulation::{Command, DelayRange, Fact, Millis, Names, Obstacle};
 use crate::view::address::{Controls, Wanted};
 use crate::view::frame::Frame;
 
-use crate::state::editing::cluster::crash;
+use crate::state::editing::cluster::crash_or_restart;
 use crate::state::{Mode, Page, Runs, Screen};
 
 /// Returns the coordinate frame in which the front page draws the cluster, for an element of this size. It is the
@@ -74,11 +74,7 @@ impl Page {
         let Some(is_up) = run.cluster().process(process).map(|state| state.up) else {
             return;
         };
-        run.apply(if is_up {
-            crash(process)
-        } else {
-            Command::Restart { process }
-        });
+        run.apply(crash_or_restart(process, is_up));
         if let Some((_, proposal)) = scenario.script.first()
             && !is_up
             && learned.is_none()

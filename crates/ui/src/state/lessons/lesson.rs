@@ -9,7 +9,7 @@
 
 use crate::base::t;
 use crate::history::Run;
-use crate::scenario::About;
+use crate::scenario::{About, Beat};
 use crate::view::address::Controls;
 use crate::view::commentary::commentary;
 
@@ -137,6 +137,17 @@ impl Page {
     pub fn note_after(&self, run: &Run) -> Option<usize> {
         let next = self.latest_note(run).map_or(0, |index| index + 1);
         (next < run.beats().len() && !run.is_changed()).then_some(next)
+    }
+
+    /// Returns whether the lesson has reached its last note.
+    pub fn is_at_last_note(&self, run: &Run) -> bool {
+        let has_question = self.teaching.asked.is_some();
+        !has_question && self.note_after(run).is_none() && self.notes.next_stop.is_none()
+    }
+
+    /// Returns the note to which playback is heading.
+    pub(in crate::state) fn note_ahead<'r>(&self, run: &'r Run) -> Option<&'r Beat> {
+        run.beats().get(self.notes.next_stop?)
     }
 
     /// Moves between notes. `stop` is the note that playback was heading for.

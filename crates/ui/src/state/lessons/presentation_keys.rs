@@ -38,13 +38,10 @@ impl Page {
         match key {
             "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" | "n" => {
                 // After the last note, these keys open the next lesson.
-                let is_over = self.teaching.asked.is_none()
-                    && self.notes.next_stop.is_none()
-                    && (run.is_changed() || self.note_after(run).is_none());
-                match is_over {
-                    true => CoursePosition::of(run)?.lesson(),
-                    false => Some(Action::Lesson(LessonAction::Next)),
+                if self.is_at_last_note(run) {
+                    return CoursePosition::of(run)?.lesson();
                 }
+                Some(Action::Lesson(LessonAction::Next))
             }
             "PageUp" | "ArrowLeft" | "ArrowUp" | "p" => Some(Action::Lesson(LessonAction::Back)),
             // Digits also open lessons. While a question is shown, treat them only as answers, so that a late or

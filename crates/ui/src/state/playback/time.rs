@@ -224,10 +224,7 @@ impl Page {
             _ => shown,
         };
         // Do not go beyond the next note.
-        let timed_note = self
-            .notes
-            .next_stop
-            .and_then(|index| run.beats().get(index));
+        let timed_note = self.note_ahead(run);
         // Ignore the note if the user's command has made it obsolete, because it will never be reached.
         let timed_note = timed_note.filter(|_| !run.is_changed());
         timed_note.map_or(time, |timed_note| time.min(timed_note.time))

@@ -68,6 +68,16 @@ async fn retry<T>(remote: &Remote, mut operation: impl FnMut() -> T) -> T {
     .await
 }
 
+/// Loads the code for a scenario's processes.
+async fn load(
+    remote: &Remote,
+    source: &Rc<str>,
+    scenario: Option<&Scenario>,
+) -> Result<Rc<Program>, ProgramError> {
+    let processes = scenario.map(|scenario| &*scenario.setup.processes);
+    retry(remote, || remote.load(source, processes)).await
+}
+
 /// Records up to `steps` more steps of a run, within its scenario's time.
 async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     run.seek_to(run.end());
@@ -216,7 +226,7 @@ async fn open_link(
             .map(|(at, command)| (at.time, command.clone())),
     );
     check_supported(&whole).map_err(invalid)?;
-    let program = retry(remote, || remote.load(source, Some(&whole.setup.processes))).await?;
+    let program = load(remote, source, Some(&whole)).await?;
     let violates = violated_property(origin, link.scenario());
     let start = retry(remote, || {
         start_run(&program, link.scenario().clone(), violates)
@@ -259,10 +269,7 @@ async fn start_file(
     file: &ProgramFile,
     source: &Rc<str>,
 ) -> Result<Run, ProgramError> {
-    let processes = file
-        .written_scenario()
-        .map(|scenario| &*scenario.setup.processes);
-    let program = retry(remote, || remote.load(source, processes)).await?;
+    let program = load(remote, source, file.written_scenario()).await?;
     retry(remote, || file.start(&program)).await
 }
 
@@ -382,10 +389,7 @@ async fn explained(remote: &Remote, mut run: Run, passed: Option<&Baseline>) -> 
 /// Replays the run's script and commands, on every branch, with another version of the code.
 async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, ProgramError> {
     let (old, mut scenario) = (program_of(run), Scenario::clone(run.scenario()));
-    let new = retry(remote, || {
-        remote.load(source, Some(&scenario.setup.processes))
-    })
-    .await?;
+    let new = load(remote, source, Some(&scenario)).await?;
     // A script delivers only the messages of the code that it was made for, so a liveness counterexample cannot show
     // whether changed code gets stuck. It becomes an ordinary run.
     let is_obsolete = violated_by(run).is_some_and(|it| it.is_liveness())
@@ -510,10 +514,7 @@ pub(super) async fn play_both(
     sources: [Rc<str>; 2],
 ) -> Result<Box<[Run; 2]>, ProgramError> {
     let play = async |source: &Rc<str>| {
-        let program = retry(remote, || {
-            remote.load(source, Some(&scenario.setup.processes))
-        })
-        .await?;
+        let program = load(remote, source, Some(scenario)).await?;
         let mut run = retry(remote, || start_run(&program, scenario.clone(), None)).await?;
         play_ahead(remote, &mut run, 10 * SCRIPT).await;
         Ok::<_, ProgramError>(run)

@@ -7,11 +7,12 @@ use paxos_program::ProgramFile;
 use super::action::PairAction;
 use super::catalog::{Caption, Entry};
 use super::loading::{self, Loaded, program_of};
-use crate::base::{Amnesia, ProcessId};
+use crate::base::ProcessId;
 use crate::compare::{Comparison, Side};
 use crate::history::Run;
 use crate::scenario::{Scenario, limits};
 use crate::simulation::{Command, Millis};
+use crate::state::editing::cluster::crash_or_restart;
 use crate::state::{Action, Build, Page, TimeAction};
 
 /// How long both runs go on after the last added command, in milliseconds.
@@ -81,13 +82,7 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
                 Command::Restart { process: id } if *id == process => Some(false),
                 _ => None,
             });
-            match is_down {
-                Some(true) => Command::Restart { process },
-                _ => Command::Crash {
-                    process,
-                    amnesia: Amnesia::NONE,
-                },
-            }
+            crash_or_restart(process, is_down != Some(true))
         }
         PairAction::Isolate(process) => {
             let groups = latest.find_map(|it| match it {
@@ -97,7 +92,7 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
             });
             let is_alone = |id: &ProcessId| groups.is_some_and(|it| it.contains(&vec![*id]));
             let is_server = |id: &ProcessId| !scenario.setup.spec(*id).roles.client;
-            let ids = (0..scenario.setup.processes.len() as u16).map(ProcessId);
+            let ids = scenario.setup.ids();
             // Toggle whether this server is isolated, and leave the other isolated servers as they are.
             let (alone, others): (Vec<_>, Vec<_>) =
                 ids.partition(|it| is_server(it) && is_alone(it) != (*it == process));
@@ -240,11 +235,7 @@ impl Page {
         (self.editor.shows_pair, self.editor.next_pair) = (true, None);
         self.show_comparison(comparison, Some(at.0 as f64));
         if plays {
-            self.editor
-                .runner
-                .actions
-                .borrow_mut()
-                .push_front(Action::Time(TimeAction::Play));
+            self.editor.runner.do_next(Action::Time(TimeAction::Play));
         }
     }
 }

@@ -63,6 +63,11 @@ impl Runner {
         result.map(Some)
     }
 
+    /// Queues an action ahead of all others.
+    pub fn do_next(&self, action: Action) {
+        self.actions.borrow_mut().push_front(action);
+    }
+
     /// Cancels all actions and tasks, because the shown run is about to be replaced.
     pub fn cancel(&self) {
         self.actions.take();

@@ -147,7 +147,7 @@ impl Page {
         clock.into_iter().for_each(|(cell, value)| cell.set(value));
         time.latest_mode.set(mode);
         time.forecast.take();
-        runner.actions.borrow_mut().push_front(action);
+        runner.do_next(action);
         None
     }
 

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::action::PairAction;
 use super::catalog::Entry;
+use super::checks::Stage;
 use super::document::Stored;
 use super::loading::{self, Loaded, program_of, shares_cluster};
 use super::model::Editor;
@@ -40,11 +41,8 @@ impl Page {
         if problem.is_some() || self.editor.opened == 0 || self.side_by_side().is_some() {
             return false;
         }
-        let (remote, source, passed) = (
-            runner.remote.clone(),
-            settled.clone(),
-            self.editor.baseline(),
-        );
+        let (remote, source) = (runner.remote.clone(), settled.clone());
+        let passed = self.editor.baseline();
         // The code has changed, so replay the shown run with it.
         if *has_run && *self.program().source() != source {
             let (run, cursor) = (self.intended_run(), self.run().cursor());
@@ -86,29 +84,16 @@ impl Page {
     /// Loads the counterexample of the check with the index `stage`. Then plays it, or with `compares` shows it beside
     /// the last code that passed.
     pub(super) fn load_counterexample(&mut self, stage: usize, compares: bool) {
-        let Editor {
-            runner,
-            settled,
-            checks,
-            ..
-        } = &self.editor;
-        let title = self.editor.document.title.clone();
-        let Some(found) = checks
-            .as_ref()
-            .and_then(|checks| checks.stages.get(stage)?.counterexample())
-        else {
+        let editor = &self.editor;
+        let stage = editor.checks.as_ref().and_then(|it| it.stages.get(stage));
+        let Some(found) = stage.and_then(Stage::counterexample) else {
             return;
         };
-        let (remote, source, passed) = (
-            runner.remote.clone(),
-            settled.clone(),
-            self.editor.baseline(),
-        );
+        let (remote, passed) = (editor.runner.remote.clone(), editor.baseline());
+        let (title, source) = (editor.document.title.clone(), editor.settled.clone());
         self.run_urgently(Box::pin(async move {
-            Some(Loaded::Scenario(
-                loading::open_counterexample(&remote, found, title, &source, passed.as_ref()).await,
-                compares,
-            ))
+            let run = loading::open_counterexample(&remote, found, title, &source, passed.as_ref());
+            Some(Loaded::Scenario(run.await, compares))
         }));
     }
 
@@ -167,14 +152,11 @@ impl Page {
             }
             Loaded::Scenario(Ok(run), compares) => {
                 self.show_counterexample(run);
-                match compares {
-                    true => self.compare_shown_run(),
-                    false => self
-                        .editor
-                        .runner
-                        .actions
-                        .borrow_mut()
-                        .push_front(Action::Lesson(LessonAction::Begin)),
+                if compares {
+                    self.compare_shown_run();
+                } else {
+                    let begin = Action::Lesson(LessonAction::Begin);
+                    self.editor.runner.do_next(begin);
                 }
             }
             Loaded::Compared(Ok(runs)) => {
@@ -326,8 +308,7 @@ impl Page {
             self.editor.document.is_new && self.editor.entry().is_some_and(Entry::is_live);
         if self.editor.autoplays || is_live && self.embed.is_none() && !(self.time.reduced_motion)()
         {
-            let play = Action::Time(TimeAction::Play);
-            self.editor.runner.actions.borrow_mut().push_front(play);
+            self.editor.runner.do_next(Action::Time(TimeAction::Play));
         }
     }
 

@@ -167,37 +167,25 @@ fn state_options(
     has_log: bool,
 ) -> [Vec<(AttrValue, AttrValue)>; 2] {
     let letters = ["x", "y", "z"].into_iter().zip(values);
-    let letters: Vec<(&str, &String)> = letters.collect();
-    let mut held = vec![
-        ("".into(), "anything".into()),
-        ("-".into(), "no vote".into()),
-    ];
-    for ballot in 1..=ballots {
-        held.extend(letters.iter().map(|(letter, value)| {
-            (
-                AttrValue::from(format!("{ballot}:{letter}")),
-                AttrValue::from(format!("{ballot}: “{value}”")),
-            )
-        }));
-    }
-    let mut chosen = vec![
-        ("".into(), "anything".into()),
-        ("-".into(), "nothing".into()),
-    ];
-    chosen.extend(letters.iter().map(|(letter, value)| {
+    let mut values = Vec::from_iter(letters.map(|(letter, value)| (letter, format!("“{value}”"))));
+    let vote = |ballot: u32, name: &str, text: &str| {
         (
-            AttrValue::from(*letter),
-            AttrValue::from(format!("“{value}”")),
+            format!("{ballot}:{name}").into(),
+            format!("{ballot}: {text}").into(),
         )
-    }));
+    };
+    let anything = ("".into(), "anything".into());
+    let mut held = vec![anything.clone(), ("-".into(), "no vote".into())];
+    for ballot in 1..=ballots {
+        held.extend(values.iter().map(|(name, text)| vote(ballot, name, text)));
+    }
     if has_log {
-        held.extend((2..=ballots).map(|ballot| {
-            (
-                format!("{ballot}:no-op").into(),
-                format!("{ballot}: no-op").into(),
-            )
-        }));
-        chosen.push(("no-op".into(), "no-op".into()));
+        held.extend((2..=ballots).map(|ballot| vote(ballot, "no-op", "no-op")));
+        values.push(("no-op", "no-op".into()));
+    }
+    let mut chosen = vec![anything, ("-".into(), "nothing".into())];
+    for (name, text) in values {
+        chosen.push((name.into(), text.into()));
     }
     [held, chosen]
 }

@@ -1,20 +1,15 @@
 //! Hands a user's JavaScript file over to the code editor, which is a separate build of the page.
 
 use crate::app::browser::dom::is_framed;
-use crate::app::browser::storage::tab_storage;
+use crate::app::browser::storage::{HANDOVER, tab_storage};
 use crate::scenario::limits;
 use crate::scenario::sniff::is_program;
-
-/// The session storage key under which `app::program::navigation` finds the file's name and text.
-const HANDOVER: &str = "paxos-code-file";
 
 /// If a file is a program or a scenario with one, navigates to the code editor and returns `true`.
 pub fn opens_in_editor(name: &str, text: &str) -> bool {
     let go = || {
-        let window = web_sys::window()?;
-        tab_storage()?
-            .set_item(HANDOVER, &format!("{name}\n{text}"))
-            .ok()?;
+        let (window, file) = (web_sys::window()?, format!("{name}\n{text}"));
+        tab_storage()?.set_item(HANDOVER, &file).ok()?;
         window.location().assign("./?code=file").ok()
     };
     text.len() <= limits::FILE && is_program(name, text) && !is_framed() && go().is_some()

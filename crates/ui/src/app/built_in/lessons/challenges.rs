@@ -10,14 +10,15 @@ use crate::app::widgets::buttons::{button, press};
 use crate::base::i18n::translate;
 use crate::base::t;
 use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
+use crate::history::Run;
 use crate::simulation::{Command, Event};
 
 use crate::app::browser::storage::{read, write};
 use crate::app::lessons::card::next_lesson;
 use crate::app::state::{
-    Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page, ViewAction,
+    Action, ChallengeAction, CoursePosition, Dialog, Dispatch, Page, ViewAction,
 };
-use crate::app::widgets::dialog::hidden_dialog;
+use crate::app::widgets::dialog::{hidden_dialog, open};
 
 /// The storage key of the solved challenges.
 const STORAGE_KEY: &str = "paxos-goals";
@@ -26,13 +27,7 @@ const STORAGE_KEY: &str = "paxos-goals";
 fn standing(page: &Page, started: &StartedGoal) -> Standing {
     let run = &*page.run();
     let events: Vec<&Event> = run.events().iter().collect();
-    // Only commands before the displayed moment count.
-    let given = |&(at, _): &(crate::history::Position, &Command)| at < run.cursor();
-    let commands: Vec<&Command> = run
-        .commands()
-        .filter(given)
-        .map(|(_, command)| command)
-        .collect();
+    let commands = moves(run);
     started.standing(&Attempt {
         setup: &run.scenario().setup,
         cluster: run.cluster(),
@@ -41,10 +36,10 @@ fn standing(page: &Page, started: &StartedGoal) -> Standing {
     })
 }
 
-/// Counts the user's commands in the shown run, up to the displayed moment.
-fn moves(page: &Page) -> usize {
-    let run = &*page.run();
-    run.commands().filter(|(at, _)| *at < run.cursor()).count()
+/// Returns the user's commands in a run, up to the displayed moment.
+fn moves(run: &Run) -> Vec<&Command> {
+    let given = run.commands().filter(|(at, _)| *at < run.cursor());
+    given.map(|(_, command)| command).collect()
 }
 
 /// Returns the saved record of solved challenges, each with its fewest moves (the user's commands), such as `overtake:5
@@ -101,7 +96,7 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch) -> Html {
     };
     let (challenge, standing) = (started.goal, standing(page, started));
     let (class, text) = match &standing {
-        Standing::Reached(how) => ("fine", solved(moves(page), how)),
+        Standing::Reached(how) => ("fine", solved(moves(&page.run()).len(), how)),
         Standing::Open(how) => ("open", how.clone()),
         Standing::Void(why) => ("wrong", translate(why).to_owned()),
     };
@@ -130,7 +125,7 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch) -> Html {
             </div>
             { next_buttons(challenge, is_solved, dispatch) }
             if is_solved {
-                <Reached key={challenge.id} id={challenge.id} moves={moves(page)} />
+                <Reached key={challenge.id} id={challenge.id} moves={moves(&page.run()).len()} />
             }
         </section>
     }
@@ -162,17 +157,14 @@ fn best_result(fewest: Option<usize>) -> Html {
 /// Draws the button for the next lesson and, once the challenge is solved, those for the next challenge and for
 /// sharing.
 fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
-    let share = Action::Dialog(DialogAction::Open(Dialog::Share));
+    let share = open(Dialog::Share);
     let following = GOALS.iter().skip_while(|its| *its != challenge).nth(1);
     let (next, label) = match following {
         Some(next) => (
             Action::Challenge(ChallengeAction::Start(Some(next))),
             t!("Next challenge"),
         ),
-        None => (
-            Action::Dialog(DialogAction::Open(Dialog::Challenges)),
-            t!("All challenges"),
-        ),
+        None => (open(Dialog::Challenges), t!("All challenges")),
     };
     let lesson = CoursePosition::after_challenge(challenge);
     html! {

@@ -1,16 +1,12 @@
 //! The small simulation on the front page, which replaces the still picture of a cluster once the user clicks it.
 
-use std::rc::Rc;
-
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::app::browser::dom::{find, prefers_reduced_motion, root};
 use crate::app::browser::focus::focus_soon;
-use crate::app::browser::identity::ByAddress;
 use crate::app::look::Look;
-use crate::app::playback::clock::use_clock;
-use crate::app::playback::painter::Painter;
+use crate::app::playback::clock::use_painter;
 use crate::app::stage::Stage;
 use crate::app::state::{Action, Page, TimeAction};
 use crate::app::widgets::buttons::press_all;
@@ -54,13 +50,7 @@ fn take_elapsed() -> u32 {
 pub fn Demo() -> Html {
     let page =
         use_reducer_eq(|| Page::demo(&take_clicked(), take_elapsed(), prefers_reduced_motion));
-    let (painter, svg) = (use_memo((), |()| Painter::default()), use_node_ref());
-    let dispatch = page.dispatcher();
-    let animate = {
-        let painter = painter.clone();
-        Rc::new(move |instant| painter.animate(instant))
-    };
-    use_clock(Some(&page), &dispatch, None, animate);
+    let (painter, svg, dispatch) = (use_painter(&page), use_node_ref(), page.dispatcher());
     let restart = press_all(
         &dispatch,
         [TimeAction::Restart, TimeAction::Play].map(Action::Time),
@@ -68,7 +58,7 @@ pub fn Demo() -> Html {
     let caption = Look::of(&page.run()).prose(&page.demo_caption());
     html! {
         <>
-            <Stage page={Page::clone(&page)} painter={ByAddress(painter)} dispatch={dispatch.clone()} {svg} />
+            <Stage page={Page::clone(&page)} {painter} dispatch={dispatch.clone()} {svg} />
             <div class="status"><p role="status">{ caption }</p><button type="button" onclick={restart}>{ t!("Start over") }</button></div>
         </>
     }

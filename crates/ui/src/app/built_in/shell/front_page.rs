@@ -16,8 +16,8 @@ use crate::scenario::text::example;
 use super::demo::Demo;
 use crate::protocol::ProtocolName;
 
-use crate::app::browser::dom::{closest, find, root, set_on_root};
-use crate::app::browser::focus::focus_next_button;
+use crate::app::browser::dom::{closest_attribute, find, root, set_on_root};
+use crate::app::browser::focus::{focus, focus_next_button};
 
 use crate::app::state::{Action, Dialog, Dispatch, LessonAction, OpenAction};
 use crate::app::widgets::dialog::open;
@@ -55,11 +55,10 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
 /// keyboard.
 fn focus_first_control() {
     focus_next_button();
-    let focus = || _ = find::<HtmlElement>(".script textarea").map(|field| field.focus());
     let touch =
         web_sys::window().and_then(|window| window.match_media("(pointer: coarse)").ok()?);
     if !touch.is_some_and(|query| query.matches()) {
-        Timeout::new(0, focus).forget();
+        Timeout::new(0, || _ = focus(".script textarea")).forget();
     }
 }
 
@@ -90,13 +89,9 @@ pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
         };
         // Handle a click that came before the WebAssembly had loaded.
         open(root().and_then(|root| root.get_attribute("data-door")));
-        let front = find::<Element>("#front");
-        let listener = front.map(|front| {
-            EventListener::new(&front, "click", move |event| {
-                let door = closest(event, "[data-door]");
-                open(door.and_then(|it| it.get_attribute("data-door")));
-            })
-        });
+        let onclick = move |event: &Event| open(closest_attribute(event, "data-door"));
+        let listener =
+            find::<Element>("#front").map(|it| EventListener::new(&it, "click", onclick));
         move || drop(listener)
     });
     use_effect_with(seen, |&seen| show_front(seen));

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::browser::dom::closest;
+use crate::app::browser::dom::{closest, closest_attribute};
 use crate::app::log_table::grid::{self, Grid};
 use crate::app::look::Look;
 use crate::app::rich_text::{th, wrap_words};
@@ -79,10 +79,8 @@ pub(super) fn ballots(
     let look = Look::new(setup, run.cluster());
     let rows = &table.rows[..table.rows.len().min(MOST_ROWS)];
     // The table is one tab stop, and arrow keys move within it.
-    let first = rows
-        .iter()
-        .flat_map(|row| &row.cells)
-        .find_map(|cell| cell.event);
+    let cells = || rows.iter().flat_map(|row| &row.cells);
+    let first = cells().find_map(|cell| cell.event);
     let ballot = |it: &Column| (it.key, tone(it), it.title.to_string());
     let columns: Rc<[_]> = table.columns.iter().map(ballot).collect();
     let row = |row: &Row| {
@@ -95,13 +93,8 @@ pub(super) fn ballots(
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
     let source = |means: &String| html! { <span><i class="source" /><bdi>{ look.prose(means) }</bdi></span> };
     // A vote shows its value, so only the dots and crosses need a key.
-    let needs_key = |mark| {
-        matches!(mark, Mark::Ring | Mark::Cross)
-            && rows
-                .iter()
-                .flat_map(|row| &row.cells)
-                .any(|cell| cell.mark == mark)
-    };
+    let needs_key =
+        |mark| matches!(mark, Mark::Ring | Mark::Cross) && cells().any(|cell| cell.mark == mark);
     let keys = table.legend.iter().filter(|(mark, _)| needs_key(*mark));
     let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ translate(means) }</span> });
     let left_out =
@@ -235,10 +228,7 @@ fn entry(cell: &Cell, says: String, is_tab_stop: Option<bool>) -> Option<Html> {
 }
 
 fn event_of(event: &Event) -> Option<usize> {
-    closest(event, "[data-event]")?
-        .get_attribute("data-event")?
-        .parse()
-        .ok()
+    closest_attribute(event, "data-event")?.parse().ok()
 }
 
 /// Moves the focus with the arrow keys. Left and right stay in the row. Up and down go to the next row with an entry,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::browser::dom::closest;
+use crate::app::browser::dom::closest_attribute;
 use crate::app::log_table::grid::{self, Entry, Grid};
 use crate::app::log_table::log_stage::LogReader;
 use crate::app::look::Look;
@@ -129,8 +129,8 @@ fn row_classes(cluster: &Cluster, row: &Row, about: &[About]) -> Classes {
 fn highlight_slot(painter: &Rc<Painter>, is_over: bool) -> Callback<PointerEvent> {
     let painter = painter.clone();
     Callback::from(move |event: PointerEvent| {
-        let slot = closest(&event, "[data-slot]").filter(|_| is_over);
-        painter.light_slot(slot.and_then(|it| it.get_attribute("data-slot")?.parse().ok()));
+        let slot = closest_attribute(&event, "data-slot").filter(|_| is_over);
+        painter.light_slot(slot.and_then(|slot| slot.parse().ok()));
     })
 }
 

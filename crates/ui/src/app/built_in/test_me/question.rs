@@ -1,21 +1,17 @@
 //! One question of a test, with its picture, and the run that shows the harm of a wrong answer.
 
-use std::rc::Rc;
-
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::app::browser::dom::prefers_reduced_motion;
 use crate::app::browser::focus::focus;
-use crate::app::browser::identity::ByAddress;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
 use crate::app::lessons::quiz::{answers, question_caption};
 use crate::app::log_table::TablePlace;
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::look::Look;
-use crate::app::playback::clock::use_clock;
-use crate::app::playback::painter::Painter;
+use crate::app::playback::clock::use_painter;
 use crate::app::state::{Action, Page, TeachAction};
 use crate::app::widgets::buttons::{first_click, plain_button, sender, toggle};
 use crate::base::t;
@@ -38,17 +34,8 @@ pub fn focus_after_dialog(selector: &'static str) {
 /// Returns a page's picture, and runs its clock.
 #[hook]
 fn use_picture(page: &UseReducerHandle<Page>) -> Html {
-    let (painter, svg) = (use_memo((), |()| Painter::default()), use_node_ref());
-    let (dispatch, moved) = (page.dispatcher(), painter.clone());
-    let animate = Rc::new(move |instant| moved.animate(instant));
-    use_clock(Some(page), &dispatch, None, animate);
-    stage_of(
-        page,
-        &ByAddress(painter),
-        &dispatch,
-        &svg,
-        TablePlace::SideColumn,
-    )
+    let (painter, svg, dispatch) = (use_painter(page), use_node_ref(), page.dispatcher());
+    stage_of(page, &painter, &dispatch, &svg, TablePlace::SideColumn)
 }
 
 #[component]
