@@ -304,11 +304,8 @@ impl Page {
 
     /// Returns the forecast of the whole shown branch, for the time slider.
     pub fn forecast(&self) -> Rc<Forecast> {
-        let forecast = || {
-            self.time
-                .forecast
-                .of(&self.run(), Self::FORECASTS_MANUAL_DELIVERY)
-        };
+        let cache = &self.time.forecast;
+        let forecast = || cache.of(&self.run(), Self::FORECASTS_MANUAL_DELIVERY);
         self.without_waiting(forecast).0
     }
 

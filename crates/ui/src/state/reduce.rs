@@ -246,17 +246,14 @@ impl Page {
     /// Returns whether this page permits the action. Only an embed with full controls lets the reader edit its cluster,
     /// and without controls the reader changes nothing.
     fn allows(&self, action: &Action) -> bool {
-        if self.embed.is_some()
-            && (action.opens_file() || matches!(action, Action::Compare(_) | Action::Narrate(_)))
-        {
-            return false;
-        }
+        let needs_tools = action.needs_tools(Self::PROPOSES_OUTSIDE_SANDBOX);
+        let needs_page =
+            action.opens_file() || matches!(action, Action::Compare(_) | Action::Narrate(_));
         match self.embed {
-            None | Some(Controls::Full) => true,
-            Some(Controls::None) => {
-                !action.needs_tools(Self::PROPOSES_OUTSIDE_SANDBOX) && !action.uses_stage()
-            }
-            Some(Controls::Minimal) => !action.needs_tools(Self::PROPOSES_OUTSIDE_SANDBOX),
+            None => true,
+            Some(Controls::Full) => !needs_page,
+            Some(Controls::Minimal) => !needs_page && !needs_tools,
+            Some(Controls::None) => !needs_page && !needs_tools && !action.uses_stage(),
         }
     }
 

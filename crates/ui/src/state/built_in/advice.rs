@@ -60,10 +60,8 @@ impl Page {
             if run.is_fresh() || setup.possible_rules().is_empty() {
                 return None;
             }
-            return Some((
-                t!("Add a bug").into(),
-                Action::View(ViewAction::ShowTab(Tab::Rules)),
-            ));
+            let rules = Action::View(ViewAction::ShowTab(Tab::Rules));
+            return Some((t!("Add a bug").into(), rules));
         }
         if self.shows_notes() {
             return None;
@@ -111,23 +109,19 @@ impl Page {
     /// Completes the advice for a run in which nothing is chosen yet.
     fn advise_undecided(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
         let obstacle = advice.obstacle;
-        let add = |label: &str, roles| {
-            (
-                label.into(),
-                Action::Cluster(ClusterAction::Add(roles, None)),
-            )
-        };
+        let add = |roles| Action::Cluster(ClusterAction::Add(roles, None));
         let can_add = |roles| self.is_sandbox() && self.profile().offers(roles);
+        let mut offer = |label: &str, action| advice.moves.push((label.into(), action));
         match obstacle {
-            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => advice
-                .moves
-                .push(add(t!("Add an acceptor"), Roles::ACCEPTOR)),
-            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => advice
-                .moves
-                .push(add(t!("Add a proposer"), Roles::PROPOSER)),
-            Some(Obstacle::SplitVote { .. }) => advice
-                .moves
-                .push((t!("Start over").into(), Action::Time(TimeAction::Restart))),
+            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => {
+                offer(t!("Add an acceptor"), add(Roles::ACCEPTOR))
+            }
+            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => {
+                offer(t!("Add a proposer"), add(Roles::PROPOSER))
+            }
+            Some(Obstacle::SplitVote { .. }) => {
+                offer(t!("Start over"), Action::Time(TimeAction::Restart))
+            }
             None if !self.is_at_rest() => {
                 // Events are still pending. The only possible button so far is Heal, so a button means that the network
                 // is impaired.
@@ -143,8 +137,7 @@ impl Page {
             _ => {}
         }
         if obstacle.is_none() {
-            let why = self.why_stopped(cluster, names, &mut advice);
-            advice.why = why;
+            advice.why = self.why_stopped(cluster, names, &mut advice);
         }
         // Do not offer restarts before the first proposal.
         if obstacle.is_some() || !cluster.proposed_values().is_empty() {
@@ -158,35 +151,25 @@ impl Page {
         match self.prepared()[..] {
             [] => {}
             [id] => {
-                return t!(
-                    "Press Play to propose “{value}”.",
-                    value = shorten(self.draft(id), 24)
-                );
+                let value = shorten(self.draft(id), 24);
+                return t!("Press Play to propose “{value}”.");
             }
             _ => return t!("Press Play to propose the values together.").into(),
         }
         // Blame held messages, except in manual delivery (`is_in_hand`), where every message is held.
         if cluster.held().next().is_some() && !cluster.is_in_hand() {
-            advice.offer(
-                cluster,
-                t!("Release them").into(),
-                Command::Release { message: None },
-            );
+            let release = Command::Release { message: None };
+            advice.offer(cluster, t!("Release them").into(), release);
             return t!("The remaining messages are held.").into();
         }
         let ids = cluster.processes().map(|(id, _)| id);
         let mut waiting =
             ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
-        if let Some(process) = waiting
-            .next()
-            .filter(|_| !cluster.proposed_values().is_empty())
+        if let Some(process) = waiting.next()
+            && !cluster.proposed_values().is_empty()
         {
-            let name = names.name(process);
-            advice.offer(
-                cluster,
-                t!("Retry {name} now"),
-                Command::Timeout { process },
-            );
+            let (name, retry) = (names.name(process), Command::Timeout { process });
+            advice.offer(cluster, t!("Retry {name} now"), retry);
             return t!("{name} did not hear from a quorum and has no retry timer.");
         }
         let Some(value) = cluster.proposed_values().last() else {

@@ -62,9 +62,7 @@ impl Page {
         } else if let Some(text) = self.experiment_caption() {
             return Some(plain(Phrase(vec![text.to_owned().into()]), false));
         }
-        let note = self
-            .shown_note(run)
-            .and_then(|index| run.beats().get(index));
+        let note = self.shown_note(run).and_then(|it| run.beats().get(it));
         point.map(|point| Caption {
             sentence: point.sentence(run, names),
             is_violation: point.is_violation,

@@ -68,14 +68,10 @@ impl Page {
         let is_example = |run: &&Run| {
             run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
         };
-        let example = comparison
-            .sides
-            .iter()
-            .map(|side| &side.run)
-            .find(is_example);
-        example.filter(|_| {
-            comparison.any_rule.is_some() && self.scenario().id != self.profile().example
-        })
+        let is_replaced =
+            comparison.any_rule.is_some() && self.scenario().id != self.profile().example;
+        let mut runs = comparison.sides.iter().map(|side| &side.run);
+        runs.find(|run| is_replaced && is_example(run))
     }
 
     /// Replaces an embed's run with the comparison's copy, which has been simulated to its end. The embed reports that
@@ -100,23 +96,18 @@ impl Page {
         if !self.open_link(one) {
             return false;
         }
-        let branches = {
+        let first = shown_branch(&self.run());
+        let mut second = shown_branch(&other);
+        // Links to two branches of one run have the same scenario and commands, and differ only in which branch is
+        // shown.
+        if self.run().is_same_choice(&other) {
+            second = (self.run().id(), other.branch().id());
+        } else {
             let mut session = self.session.borrow_mut();
-            let first = shown_branch(session.run());
-            // Links to two branches of one run have the same scenario and commands, and differ only in which branch is
-            // shown.
-            let is_branch = session.run().is_same_choice(&other);
-            let second = match is_branch {
-                true => (first.0, other.branch().id()),
-                false => shown_branch(&other),
-            };
-            if !is_branch {
-                session.add(other);
-                session.show(first.0);
-            }
-            [first, second]
-        };
-        self.compare_branches(branches);
+            session.add(other);
+            session.show(first.0);
+        }
+        self.compare_branches([first, second]);
         true
     }
 

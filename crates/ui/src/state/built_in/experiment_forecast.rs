@@ -41,13 +41,8 @@ impl ExperimentForecast {
     /// Forecasts an experiment by simulating a copy of the run up to the plan's result.
     pub(super) fn new(run: &Run, plan: Plan) -> Self {
         let (mut ahead, start) = (run.clone(), run.cursor());
-        let patience = run
-            .scenario()
-            .setup
-            .retry
-            .timeout
-            .0
-            .saturating_mul(MAX_TIMEOUTS);
+        let Millis(timeout) = run.scenario().setup.retry.timeout;
+        let patience = timeout.saturating_mul(MAX_TIMEOUTS);
         let (limit, mut result) = (start.time.after(Millis(patience)), None);
         for _ in 0..MAX_STEPS {
             if result.is_some() || ahead.cursor().time >= limit || !ahead.step() {
@@ -56,18 +51,12 @@ impl ExperimentForecast {
             result = (plan.result)(&ahead);
         }
         let end = ahead.cursor();
-        let waited = end.time.since(start.time);
+        let (time, clause) = (end.time.since(start.time), plan.otherwise);
         Self {
             run: run.id(),
             commands: run.commands_done(),
             intro: plan.intro,
-            result: result.unwrap_or_else(|| {
-                t!(
-                    "After {time} ms, {clause}.",
-                    time = waited,
-                    clause = plan.otherwise
-                )
-            }),
+            result: result.unwrap_or_else(|| t!("After {time} ms, {clause}.")),
             start,
             end,
         }

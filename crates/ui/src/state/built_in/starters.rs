@@ -18,10 +18,8 @@ impl Page {
             processes: (1..=5).map(server).collect(),
             ..Setup::default()
         };
-        (
-            setup.extensions.starts_above_promise,
-            setup.extensions.is_loopback_off,
-        ) = (true, true);
+        setup.extensions.starts_above_promise = true;
+        setup.extensions.is_loopback_off = true;
         self.open_cluster(setup);
         self.set_draft(ProcessId(0), "X".into());
     }

@@ -91,9 +91,7 @@ impl fmt::Display for Attempts {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self(all) = self;
         for Attempt { seed, results } in all {
-            let signs = results
-                .iter()
-                .map(|&is_right| if is_right { '+' } else { '-' });
+            let signs = results.iter().map(|&it| if it { '+' } else { '-' });
             writeln!(f, "{} {seed}", String::from_iter(signs))?;
         }
         Ok(())

@@ -46,10 +46,9 @@ impl Page {
         names: &Names,
         advice: &mut Advice,
     ) {
-        for (process, its) in cluster
-            .processes()
-            .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
-        {
+        let down = cluster.processes().filter(|(_, its)| !its.up);
+        for (process, its) in down.filter(|&(id, _)| !cluster.is_retired(id)) {
+            let name = names.name(process);
             // A server that has lost its disk must not vote again under its old name, so offer to replace it instead of
             // restarting it.
             if its.has_lost_state() && cluster.membership().is_some() {
@@ -58,13 +57,11 @@ impl Page {
                     && needs_replacing(cluster, process)
                 {
                     let replace = Action::Cluster(ClusterAction::Replace(process));
-                    advice
-                        .moves
-                        .push((t!("Replace {name}", name = names.name(process)), replace));
+                    advice.moves.push((t!("Replace {name}"), replace));
                 }
                 continue;
             }
-            let label = t!("Bring {name} back", name = names.name(process));
+            let label = t!("Bring {name} back");
             advice.offer(cluster, label, Command::Restart { process });
         }
     }

@@ -52,31 +52,30 @@ impl Page {
 
     /// Turns chaos on or off. If it cannot be turned on, shows a notice that says why.
     pub(in crate::state) fn set_chaos(&mut self, on: bool) {
-        if on {
-            self.prepare_for_chaos();
+        if !on {
+            return self.sandbox.chaos = None;
         }
-        let is_violated = violation(&self.run()).is_some();
-        let is_empty = self.run().cluster().quorums().acceptors().is_empty();
-        let why = match () {
-            () if !on => return self.sandbox.chaos = None,
-            () if self.is_manual() => t!("in manual delivery you inject every fault yourself"),
-            () if is_empty => {
-                t!("there is nothing to break yet; add an acceptor or a server first")
-            }
-            () if is_violated => t!("an invariant is already violated; rewind or restart first"),
-            () => {
-                let id = self.run().id();
-                self.sandbox.chaos = Some(id);
-                self.time.mode = Mode::Playing;
-                // Propose the typed values, as Play does.
-                self.propose_all(self.prepared());
-                let time = self.run().cluster().next_fault_at();
-                let text =
-                    t!("Chaos injects random faults as the run plays, the first at {time} ms.");
-                return self.notify(text);
-            }
-        };
-        self.explain(why);
+        self.prepare_for_chaos();
+        if self.is_manual() {
+            self.explain(t!("in manual delivery you inject every fault yourself"));
+        } else if self.run().cluster().quorums().acceptors().is_empty() {
+            self.explain(t!(
+                "there is nothing to break yet; add an acceptor or a server first"
+            ));
+        } else if violation(&self.run()).is_some() {
+            self.explain(t!(
+                "an invariant is already violated; rewind or restart first"
+            ));
+        } else {
+            let id = self.run().id();
+            self.sandbox.chaos = Some(id);
+            self.time.mode = Mode::Playing;
+            // Propose the typed values, as Play does.
+            self.propose_all(self.prepared());
+            let time = self.run().cluster().next_fault_at();
+            let text = t!("Chaos injects random faults as the run plays, the first at {time} ms.");
+            self.notify(text);
+        }
     }
 
     /// Turns chaos off if the run now violates an invariant.

@@ -24,11 +24,8 @@ impl Page {
         };
         let others = self.without_waiting(|| acts(run)).0;
         let typed = self.prepared().into_iter().flat_map(|id| self.proposal(id));
-        let mut all = Vec::from_iter(
-            typed
-                .filter(|command| others.iter().all(|other| other.command != *command))
-                .map(act),
-        );
+        let new = typed.filter(|command| others.iter().all(|other| other.command != *command));
+        let mut all = Vec::from_iter(new.map(act));
         all.extend(others);
         if self.builds_freely() && !self.profile().input.is_sequence {
             let mut values = ["X", "Y", "Z"]
@@ -42,15 +39,10 @@ impl Page {
                 .unwrap_or_default()
                 .into();
             for process in run.scenario().setup.ids() {
-                let command = Command::Propose {
-                    process,
-                    value: value.clone(),
-                };
-                if run.cluster().check(&command).is_ok()
-                    && all
-                        .iter()
-                        .all(|other| other.command.process() != Some(process))
-                {
+                let value = value.clone();
+                let command = Command::Propose { process, value };
+                let has_act = all.iter().any(|it| it.command.process() == Some(process));
+                if !has_act && run.cluster().check(&command).is_ok() {
                     all.push(act(command));
                 }
             }
@@ -69,6 +61,9 @@ impl Page {
 
     /// Returns the text of the field for the round. While every round is picked, it counts on as textbooks do.
     pub fn next_round(&self) -> String {
+        if let Some(typed) = &self.sandbox.round {
+            return typed.clone();
+        }
         let run = &*self.run();
         let (setup, cluster) = (&run.scenario().setup, run.cluster());
         let mut rounds = setup.ids().flat_map(|id| {
@@ -78,11 +73,7 @@ impl Page {
         let highest = rounds
             .try_fold(None, |highest, round| Some(Some(round?).max(highest)))
             .flatten();
-        self.sandbox
-            .round
-            .clone()
-            .or(highest.map(|Round(round)| (round + 1).to_string()))
-            .unwrap_or_default()
+        highest.map_or_default(|Round(round)| (round + 1).to_string())
     }
 
     /// If a command starts a ballot, gives that ballot the typed round, which may need a new run. Returns whether the
@@ -121,13 +112,9 @@ impl Page {
             .map(|text| text.parse().map(Round))
             .transpose()
             .map_err(|_| t!("A round is a whole number, such as 3."))?;
-        let is_planned = run
-            .cluster()
-            .planned()
-            .any(|(.., planned)| planned == command);
-        if let Some(run) = run
-            .built_in_mut()
-            .filter(|_| self.sandbox.round.is_some() || !is_planned)
+        let is_planned = run.cluster().planned().any(|(.., it)| it == command);
+        if (self.sandbox.round.is_some() || !is_planned)
+            && let Some(run) = run.built_in_mut()
         {
             *run = run
                 .with_round(process, round)
@@ -152,12 +139,11 @@ impl Page {
         }
         let (commands, _) = exchange.foresee(&self.run());
         let (run, before) = self.edit_count();
-        commands
-            .into_iter()
-            .for_each(|command| self.do_command(command));
-        self.history
-            .started_together
-            .push((run, before..self.edit_count().1));
+        for command in commands {
+            self.do_command(command);
+        }
+        let (_, after) = self.edit_count();
+        self.history.started_together.push((run, before..after));
     }
 
     /// Returns the index of the first event of the user's latest gesture, which may have taken several steps.

@@ -83,16 +83,11 @@ impl Page {
     /// Returns what is typed on this process.
     pub fn draft(&self, id: ProcessId) -> &str {
         let scenario = self.scenario();
-        let name = scenario
-            .setup
-            .processes
-            .get(usize::from(id.0))
-            .map(|spec| &spec.name);
-        let draft = self
-            .sandbox
-            .drafts
-            .iter()
-            .find(|(known, _)| Some(known) == name);
+        let Some(spec) = scenario.setup.processes.get(usize::from(id.0)) else {
+            return "";
+        };
+        let mut drafts = self.sandbox.drafts.iter();
+        let draft = drafts.find(|(known, _)| *known == spec.name);
         draft.map_or("", |(_, text)| text)
     }
 
@@ -107,8 +102,8 @@ impl Page {
     /// Gives a new proposer a value that no other has, so that one press of Play starts a duel. Once the run has begun,
     /// Play only resumes it, so the field stays empty.
     pub(in crate::state) fn suggest_value(&mut self, id: ProcessId) {
-        let scenario = self.scenario();
-        if scenario.setup.spec(id).roles != Roles::PROPOSER
+        let setup = &self.scenario().setup;
+        if setup.spec(id).roles != Roles::PROPOSER
             || self.profile().input.is_sequence
             || !self.run().is_fresh()
         {
@@ -116,10 +111,7 @@ impl Page {
         }
         let proposed = self.proposals();
         let is_free = |value: &&str| {
-            scenario
-                .setup
-                .ids()
-                .all(|other| self.draft(other) != *value)
+            setup.ids().all(|other| self.draft(other) != *value)
                 && proposed.iter().all(|(_, other)| **other != **value)
         };
         if let Some(value) = SUGGESTED_VALUES.into_iter().find(is_free) {
@@ -139,19 +131,13 @@ impl Page {
         let session = self.session.borrow();
         self.sandbox.round = None;
         let typed = std::mem::take(&mut self.sandbox.drafts);
-        self.sandbox.left_drafts.push((left, typed));
+        let others = &mut self.sandbox.left_drafts;
+        others.push((left, typed));
         let shown = session.run().id();
-        if let Some((_, drafts)) = self
-            .sandbox
-            .left_drafts
-            .iter()
-            .rfind(|(run, _)| *run == shown)
-        {
+        if let Some((_, drafts)) = others.iter().rfind(|(run, _)| *run == shown) {
             self.sandbox.drafts = drafts.clone();
         }
-        self.sandbox
-            .left_drafts
-            .retain(|(run, _)| *run != shown && session.get(*run).is_some());
+        others.retain(|(run, _)| *run != shown && session.get(*run).is_some());
     }
 
     /// Returns the script's proposals and the user's, the latest last.
@@ -214,10 +200,8 @@ impl Page {
     fn valid_draft(&self, process: ProcessId) -> Result<&str, String> {
         let value = self.draft(process);
         if value.chars().count() > limits::VALUE {
-            return Err(t!(
-                "A value can have at most {limit} characters.",
-                limit = limits::VALUE
-            ));
+            let limit = limits::VALUE;
+            return Err(t!("A value can have at most {limit} characters."));
         }
         if !value.is_empty() {
             (self.profile().input.check)(value)?;
@@ -241,10 +225,8 @@ impl Page {
                 Err(_) => None,
             }
         };
-        let typed = setup
-            .ids()
-            .filter(|&id| self.is_sandbox() && !self.draft(id).is_empty());
-        typed.filter_map(proposal).collect()
+        let is_typed = |&id: &ProcessId| self.is_sandbox() && !self.draft(id).is_empty();
+        setup.ids().filter(is_typed).filter_map(proposal).collect()
     }
 
     /// Returns the processes whose drafts Play would propose.

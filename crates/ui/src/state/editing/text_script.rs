@@ -19,25 +19,19 @@ impl Page {
     /// Returns the script that the user has last typed, if the current run has moved on from it.
     pub fn earlier_source(&self) -> Option<Arc<str>> {
         let session = self.session.borrow();
-        let typed = session
-            .runs()
-            .iter()
-            .chain([session.run()])
-            .rfind(|run| run.has_source())?;
+        let mut runs = session.runs().iter().chain([session.run()]);
+        let typed = runs.rfind(|run| run.has_source())?;
         typed.authoring().source.filter(|_| self.source().is_none())
     }
 
     /// Compiles a script, unless it is the same as last time.
     pub fn compiled(&self, text: &Arc<str>) -> Rc<Compiled> {
-        let cached = self
-            .sandbox
-            .compiled
-            .take()
-            .filter(|(known, _)| known == text);
-        let compiled = cached.map_or_else(|| Rc::new(Compiled::of(text)), |(_, compiled)| compiled);
-        self.sandbox
-            .compiled
-            .set(Some((text.clone(), compiled.clone())));
+        let cache = &self.sandbox.compiled;
+        let compiled = match cache.take() {
+            Some((known, compiled)) if known == *text => compiled,
+            _ => Rc::new(Compiled::of(text)),
+        };
+        cache.set(Some((text.clone(), compiled.clone())));
         compiled
     }
 
@@ -56,37 +50,27 @@ impl Page {
 
     /// Returns whether the typed script has an error, and the stage still shows a different version of it.
     pub fn is_script_ahead(&self) -> bool {
-        self.source()
-            .map(|text| self.compiled(&text))
-            .is_some_and(|compiled| {
-                compiled.error.is_some() && compiled.scenario.script != self.scenario().script
-            })
+        self.source().is_some_and(|text| {
+            let compiled = self.compiled(&text);
+            compiled.error.is_some() && compiled.scenario.script != self.scenario().script
+        })
     }
 
     /// Returns the line of the typed script that is playing or has just played.
     pub fn playing_line(&self) -> Option<usize> {
         let compiled = self.compiled(&self.source().filter(|_| !self.is_script_ahead())?);
-        let run = &*self.run();
-        let current = run
-            .beats()
-            .partition_point(|stop| stop.time < run.cursor().time);
-        compiled
-            .lines
-            .get(self.notes.next_stop.or(self.notes.shown).unwrap_or(current))
-            .copied()
+        let now = self.run().cursor().time;
+        let current = self.run().beats().partition_point(|stop| stop.time < now);
+        let note = self.notes.next_stop.or(self.notes.shown).unwrap_or(current);
+        compiled.lines.get(note).copied()
     }
 
     /// Returns the action that shows the state after a line of the typed script.
     pub fn jump_to_line(&self, line: usize) -> Option<LessonAction> {
-        let notes = self
-            .compiled(&self.source()?)
-            .lines
-            .partition_point(|&other| other <= line);
-        notes
-            .max(1)
-            .min(self.run().beats().len())
-            .checked_sub(1)
-            .map(LessonAction::JumpTo)
+        let compiled = self.compiled(&self.source()?);
+        let notes = compiled.lines.partition_point(|&other| other <= line);
+        let notes = notes.max(1).min(self.run().beats().len());
+        notes.checked_sub(1).map(LessonAction::JumpTo)
     }
 
     /// Opens a script as a new run, as far as it can happen.
@@ -113,11 +97,8 @@ impl Page {
 
     /// Returns the diagram that takes the cluster's place while the user writes a script that publishes it.
     pub fn previewed_view(&self) -> Option<View> {
-        if !self.takes_notes_as_text() {
-            return None;
-        }
-        let view = self.run().view();
-        view.filter(|view| view.is_diagram())
+        let view = self.run().view()?;
+        (view.is_diagram() && self.takes_notes_as_text()).then_some(view)
     }
 
     /// Returns whether a new note goes into the typed script, because the user has that in front of them.
@@ -160,11 +141,9 @@ impl Page {
             self.on_run_switched();
         }
         self.set_authoring(Authoring {
-            narration: None,
             table: old.authoring().changed_table(old.scenario()),
-            view: None,
-            lang: None,
             source: Some(text),
+            ..Authoring::default()
         });
         if let Some(jump) = self.jump_to_line(line) {
             self.reduce_lesson(jump, None);

@@ -25,16 +25,14 @@ impl Page {
     /// Returns whether the table covers the stage, where the two take turns: because the reader has turned to it, or
     /// because the caption is about it and the reader has not turned away.
     pub fn are_ballots_in_front(&self) -> bool {
-        let (turn, note) = (
-            self.panels
-                .turn
-                .filter(|turn| turn.visit == self.checks.visits),
-            self.note_on_table(),
-        );
-        self.shows_ballots()
-            && turn.map_or(note.is_some(), |turn| {
+        let note = self.note_on_table();
+        let is_turned = match self.panels.turn {
+            Some(turn) if turn.visit == self.checks.visits => {
                 turn.to_ballots || note.is_some() && note != turn.note
-            })
+            }
+            _ => note.is_some(),
+        };
+        self.shows_ballots() && is_turned
     }
 
     pub(in crate::state) fn turn_to_ballots(&mut self, to_ballots: bool) {

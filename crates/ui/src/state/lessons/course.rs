@@ -52,9 +52,7 @@ impl CoursePosition {
 
     /// Returns the index of the next lesson, if there is one.
     fn next(self) -> Option<usize> {
-        self.lesson
-            .map(|lesson| lesson + 1)
-            .filter(|&next| next < COURSE.len())
+        Some(self.lesson? + 1).filter(|&next| next < COURSE.len())
     }
 
     /// Returns the question that the next lesson answers.
@@ -64,14 +62,11 @@ impl CoursePosition {
 
     /// Returns the label of the button that leads to the next lesson, or to the list of scenarios.
     pub fn next_label(self) -> String {
-        match self.next() {
-            Some(next) => t!(
-                "Lesson {number} of {count} →",
-                number = next + 1,
-                count = COURSE.len()
-            ),
-            None => t!("All scenarios →").to_owned(),
-        }
+        let Some(next) = self.next() else {
+            return t!("All scenarios →").to_owned();
+        };
+        let (number, count) = (next + 1, COURSE.len());
+        t!("Lesson {number} of {count} →")
     }
 
     /// Returns the action that plays the next lesson, or else opens the list of scenarios.

@@ -52,9 +52,9 @@ impl Page {
         let mut page = Self::new(&wanted, reduced_motion);
         page.screen = Screen::Front;
         page.seek_with(|run| run.run_until(Millis(((elapsed + WAVE_GAP) * DELAY / WAVE).into())));
-        crashed
-            .into_iter()
-            .for_each(|process| page.toggle_process(process));
+        for process in crashed {
+            page.toggle_process(process);
+        }
         page.time.mode = Mode::Playing;
         page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
@@ -108,10 +108,8 @@ impl Page {
                 false => t!("{name} crashed."),
             };
             was_chosen = is_chosen;
-            has_voted = cluster
-                .votes_cast()
-                .iter()
-                .any(|tally| tally.voted_by.contains(process));
+            let tallies = cluster.votes_cast();
+            has_voted = tallies.iter().any(|tally| tally.voted_by.contains(process));
         }
         let [chosen, learned] = self.decided();
         let is_retrying = matches!(run.commands().last(), Some((_, Command::Propose { .. })))

@@ -2,7 +2,7 @@
 
 use crate::protocol::AnyMutation;
 use crate::scenario::guide::{Guide, Need, Show};
-use crate::scenario::{IDS, Scenario};
+use crate::scenario::{Beat, IDS, Scenario};
 
 use crate::state::edition::has_tools;
 use crate::state::{Lessons, Page};
@@ -26,11 +26,10 @@ impl Suggestion {
             Some(Need::Scenario(id)) => {
                 return IDS.iter().find(|it| *it == id).map(|id| Self::Scenario(id));
             }
-            Some(Need::Rule(name)) => lesson
-                .setup
-                .possible_rules()
-                .into_iter()
-                .find(|it| it.name() == name),
+            Some(Need::Rule(name)) => {
+                let mut possible = lesson.setup.possible_rules().into_iter();
+                possible.find(|it| it.name() == name)
+            }
             // A scenario that breaks a rule lets the reader restore it.
             None => lesson.setup.rules().into_iter().find(|it| !it.is_variant()),
         };
@@ -59,18 +58,9 @@ impl Page {
 
     /// Returns what the exercise has shown, once the reader has done it.
     pub fn exercise_result(&self) -> Option<String> {
-        let check = self
-            .guide()
-            .filter(|_| self.notes.is_exercise_done)?
-            .check
-            .as_ref()?;
-        Some(
-            self.notes
-                .bookmark
-                .as_ref()?
-                .scenario
-                .filled_in(&check.result),
-        )
+        let (lesson, check) = (self.lesson()?, self.guide()?.check.as_ref()?);
+        let is_done = self.notes.is_exercise_done;
+        is_done.then(|| lesson.filled_in(&check.result))
     }
 
     /// Checks whether the reader has done the exercise, which scans the run's events.
@@ -90,11 +80,8 @@ impl Page {
             return;
         };
         self.resume_lesson();
-        let note = self
-            .run()
-            .beats()
-            .iter()
-            .rposition(|it| it.time <= check.from);
+        let is_before = |note: &Beat| note.time <= check.from;
+        let note = self.run().beats().iter().rposition(is_before);
         self.go_to_note(note.unwrap_or_default());
         self.notes.trying = note;
     }

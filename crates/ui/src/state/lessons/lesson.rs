@@ -54,10 +54,8 @@ impl Page {
     /// Returns the index of the note that is shown, or was shown last.
     pub fn latest_note(&self, run: &Run) -> Option<usize> {
         // Rewinding passes the last event before its note, where the note before that one would show.
-        let target = self
-            .notes
-            .next_stop
-            .filter(|_| self.time.mode == Mode::Rewinding);
+        let is_rewinding = self.time.mode == Mode::Rewinding;
+        let target = self.notes.next_stop.filter(|_| is_rewinding);
         self.notes.shown.or(target).or_else(|| run.beat())
     }
 
@@ -103,17 +101,15 @@ impl Page {
                 _ => &asked.question.about,
             };
         }
-        let index = self.shown_note(run).filter(|_| {
-            (self.follows_notes() || self.notes.is_editing)
-                && !run.is_changed()
-                && !self.is_trying()
-        });
-        let timed_note = index.and_then(|index| run.beats().get(index));
+        let is_read = self.follows_notes() || self.notes.is_editing;
+        if !is_read || run.is_changed() || self.is_trying() {
+            return &[];
+        }
+        let timed_note = self.shown_note(run).and_then(|it| run.beats().get(it));
         // The note editor can show any moment of the run, but a note highlights its subject only at the note's own
         // moment.
         let is_current = || self.follows_notes() && self.commentary(run).is_none();
-        let timed_note =
-            timed_note.filter(|timed_note| timed_note.steps == run.cursor().steps || is_current());
+        let timed_note = timed_note.filter(|it| it.steps == run.cursor().steps || is_current());
         timed_note.map_or(&[], |timed_note| &timed_note.about)
     }
 
@@ -158,13 +154,12 @@ impl Page {
         match action {
             LessonAction::Begin => {
                 let first = self.run().beat();
-                let first = first.filter(|_| self.embed != Some(Controls::None));
                 match first {
-                    Some(note) => {
+                    Some(note) if self.embed != Some(Controls::None) => {
                         self.notes.auto_advances = true;
                         self.arrive_at_note(note);
                     }
-                    None => self.play_with_notes(),
+                    _ => self.play_with_notes(),
                 }
             }
             // The reading time is over. Continue, unless the user has changed the mode in the meantime.

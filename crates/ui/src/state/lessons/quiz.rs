@@ -204,14 +204,12 @@ impl Page {
         let phase = asked.phase;
         match action {
             // A click on a process that is one of the answers gives that answer.
-            Action::View(ViewAction::Select(Some(StageItem::Process(id)))) => {
-                let answer = asked.question.answer_of(*id);
-                let answer = answer.filter(|_| phase == QuestionPhase::Open);
-                let is_answer = answer.is_some();
-                if is_answer {
-                    self.answer(answer);
-                }
-                is_answer
+            Action::View(ViewAction::Select(Some(StageItem::Process(id))))
+                if phase == QuestionPhase::Open
+                    && let Some(answer) = asked.question.answer_of(*id) =>
+            {
+                self.answer(Some(answer));
+                true
             }
             // Ignore a stale `FinishReading`. The clock may send it twice for one note, before it learns of the
             // question that follows.
@@ -222,13 +220,12 @@ impl Page {
                     self.notes.auto_advances = true;
                 }
                 match phase {
-                    // Continuing without an answer, as a presentation remote must, still shows the outcome.
-                    QuestionPhase::Open => self.answer(None),
                     QuestionPhase::Awaited if self.time.mode == Mode::Playing => {
                         self.notes.next_stop = asked.next_note;
                         self.skip_to_question();
                     }
-                    QuestionPhase::Awaited => self.answer(None),
+                    // Continuing without an answer, as a presentation remote must, still shows the outcome.
+                    QuestionPhase::Open | QuestionPhase::Awaited => self.answer(None),
                     QuestionPhase::Decided => self.continue_after_answer(),
                 }
                 true

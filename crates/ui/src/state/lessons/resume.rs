@@ -55,15 +55,11 @@ impl Page {
         let session = self.session.borrow();
         let run = session.run();
         let step = run.beat_before_change().or(self.latest_note(run));
-        let has_ended = self
-            .notes
-            .bookmark
-            .as_ref()
-            .is_some_and(|its| its.has_ended)
+        let before = self.notes.bookmark.as_ref();
+        let has_ended = before.is_some_and(|its| its.has_ended)
             || step.map(|step| step + 1) == Some(run.beats().len());
         self.notes.bookmark = (!run.beats().is_empty()).then(|| Bookmark {
             scenario: run.scenario().clone(),
-
             step: step.unwrap_or_default(),
             has_ended,
         });
@@ -93,7 +89,6 @@ impl Page {
             built_in(&shown.id).filter(|its| shown.notes.is_empty() && !its.notes.is_empty());
         self.notes.bookmark = lesson.map(|lesson| Bookmark {
             scenario: lesson.into(),
-
             step: 0,
             has_ended: false,
         });
@@ -110,12 +105,8 @@ impl Page {
 
     /// Returns the experiment that a lesson suggests in its last note, once the user has reached that note.
     pub fn suggestion(&self) -> Option<String> {
-        let lesson = &self
-            .notes
-            .bookmark
-            .as_ref()
-            .filter(|its| its.has_ended)?
-            .scenario;
+        let bookmark = self.notes.bookmark.as_ref().filter(|its| its.has_ended)?;
+        let lesson = &bookmark.scenario;
         CoursePosition::after(&lesson.id)?;
         Some(lesson.filled_in(&lesson.notes.last()?.text))
     }
@@ -136,23 +127,15 @@ impl Page {
     /// Shows the original lesson at the step that the user left, or at its last step if they have already seen that.
     /// Undo returns to the experiment.
     pub(in crate::state) fn resume_lesson(&mut self) {
-        let Some(Bookmark {
-            scenario,
-            step,
-            has_ended,
-        }) = self.notes.bookmark.clone()
-        else {
+        let Some(left) = self.notes.bookmark.clone() else {
             return;
         };
         let is_changed = self.is_experiment();
-        (
-            self.stage.selected,
-            self.stage.tool,
-            self.notes.auto_advances,
-        ) = (None, Tool::Drag, false);
-        self.begin_keeping_if(Scenario::clone(&scenario), None, is_changed);
+        (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
+        self.notes.auto_advances = false;
+        self.begin_keeping_if(Scenario::clone(&left.scenario), None, is_changed);
 
         let last = self.run().beats().len().saturating_sub(1);
-        self.go_to_note(if has_ended { last } else { step });
+        self.go_to_note(if left.has_ended { last } else { left.step });
     }
 }

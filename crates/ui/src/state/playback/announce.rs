@@ -80,56 +80,35 @@ impl Page {
         // If the user has pressed Next and playback has reached the next note, announce the events since the previous
         // note. When the lesson advances by itself, the notes are enough.
         let arrived = by_clock && self.time.mode.is_still() && self.notes.shown.is_some();
-        let events_at_previous_note = self
-            .notes
-            .left_at
-            .take_if(|_| arrived)
-            .filter(|_| !self.notes.auto_advances);
-        let before = match events_at_previous_note {
-            Some(events) => Moment { events, ..before },
-            None => before,
-        };
+        let left_at = self.notes.left_at.take_if(|_| arrived);
+        let events_at_previous_note = left_at.filter(|_| !self.notes.auto_advances);
+        let events = events_at_previous_note.unwrap_or(before.events);
+        let before = Moment { events, ..before };
         // If time has only advanced to a note, there is nothing to add: the note is read out.
         if by_clock && (now.branch, now.events) == (before.branch, before.events) {
             return;
         }
-        let text = {
-            let run = &*self.run();
-            let names = Names::new(&run.scenario().setup, run.cluster());
-            // Use the mode before this action, because playback pauses by itself at the end of a run.
-            let plays = matches!(self.time.latest_mode.get(), Mode::Playing | Mode::Reading);
-            let announces_all = !(by_clock && plays) || events_at_previous_note.is_some();
-            let has_advanced = now.branch == before.branch && now.events > before.events;
-            let has_advanced = has_advanced || now.cursor.steps > before.cursor.steps;
-            // After a seek backward nothing new has happened, so announce the last event before the new position.
-            let from = match has_advanced {
-                true => before.events.min(now.events),
-                false => 0,
-            };
-            let events = run.events();
-            let is_live = run.scenario().setup.workload.is_some();
-            let is_announced = |event: &Event| {
-                has_row(&event.fact) && (announces_all || matters(&event.fact, is_live))
-            };
-            let latest = events
-                .range(from..events.len())
-                .iter()
-                .rev()
-                .filter(|event| is_announced(event));
-            let announced: Vec<&Event> = latest
-                .take(if has_advanced { MAX_SENTENCES } else { 1 })
-                .collect();
-            let mut text = match has_advanced {
-                true => String::new(),
-                false => full_stop(&run.cluster().moment(now.cursor.time)),
-            };
-            let mut rows = announced
-                .iter()
-                .rev()
-                .map(|event| sentence(&names, run, event));
-            add_sentence(&mut text, &as_sentences(&mut rows));
-            text
+        let run = self.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        // Use the mode before this action, because playback pauses by itself at the end of a run.
+        let plays = self.time.latest_mode.get().is_playing();
+        let announces_all = !(by_clock && plays) || events_at_previous_note.is_some();
+        let has_advanced = now.branch == before.branch && now.events > before.events;
+        // After a seek backward nothing new has happened, so announce the last event before the new position.
+        let (from, most, mut text) = if has_advanced || now.cursor.steps > before.cursor.steps {
+            (before.events.min(now.events), MAX_SENTENCES, String::new())
+        } else {
+            (0, 1, full_stop(&run.cluster().moment(now.cursor.time)))
         };
+        let is_live = run.scenario().setup.workload.is_some();
+        let is_announced = |event: &&Event| {
+            has_row(&event.fact) && (announces_all || matters(&event.fact, is_live))
+        };
+        let latest = run.events().range(from..now.events).iter().rev();
+        let announced: Vec<&Event> = latest.filter(is_announced).take(most).collect();
+        let mut rows = announced.iter().rev().map(|it| sentence(&names, &run, it));
+        add_sentence(&mut text, &as_sentences(&mut rows));
+        drop(run);
         if !text.trim().is_empty() {
             self.feedback.live_region = text.into();
         }

@@ -69,17 +69,14 @@ impl Page {
 
     /// Advances the clock that two compared runs share: smoothly in a frame, or straight to the next event for a timer.
     fn tick_comparison(&self, side_by_side: &SideBySide, frame: Option<f64>) -> Option<Action> {
-        let next = side_by_side.next.min(side_by_side.comparison.end.0 as f64);
+        let end = side_by_side.comparison.end.0 as f64;
+        let next = side_by_side.next.min(end);
         let glide =
             |passed| side_by_side.instant.get() + passed * side_by_side.pace * self.time.speed;
         side_by_side.instant.set(frame.map_or(next, glide));
-        let [left, right] = side_by_side
-            .pages
-            .each_ref()
-            .map(|page| page.batch(side_by_side.pace * self.time.speed));
-        let stop = side_by_side
-            .pause
-            .unwrap_or(side_by_side.comparison.end.0 as f64);
+        let rate = side_by_side.pace * self.time.speed;
+        let [left, right] = side_by_side.pages.each_ref().map(|page| page.batch(rate));
+        let stop = side_by_side.pause.unwrap_or(end);
         let due = (next + left.max(right)).min(stop).max(next);
         (frame.is_none() || side_by_side.instant.get() >= due).then_some(DUE)
     }
@@ -105,13 +102,10 @@ impl Page {
                 if let Some(due) = self.next_due(run).filter(|_| !self.is_manual()) {
                     // A one-click experiment (such as “Crash the leader”) has too many events to show each one, so
                     // advance at least at the experiment's pace.
-                    let leap = self
-                        .experiment_pace(run)
-                        .map_or(0.0, |pace| pace * JUMP_INTERVAL);
+                    let leap = self.experiment_pace(run).unwrap_or(0.0) * JUMP_INTERVAL;
                     let instant = (due.0 as f64).max(self.time.instant.get() + leap);
-                    self.time
-                        .instant
-                        .set(instant.min(self.time.next_note_at.get()));
+                    let note = self.time.next_note_at.get();
+                    self.time.instant.set(instant.min(note));
                 }
                 DUE
             }

@@ -47,10 +47,8 @@ impl Room {
         let needed = servers as f64 * ROW + rest;
         let within = |width: f64, height: f64, is_stacked| {
             let scale = (width / (MARGIN + 4.0 * SLOT)).min(height / needed);
-            let font = FONTS
-                .into_iter()
-                .find(|it| it.0 <= 12.0 * scale)
-                .unwrap_or(FONTS[3]);
+            let fitting = FONTS.into_iter().find(|it| it.0 <= 12.0 * scale);
+            let font = fitting.unwrap_or(FONTS[3]);
             Self {
                 width: width * 12.0 / font.0,
                 is_stacked,
@@ -58,10 +56,8 @@ impl Room {
                 font,
             }
         };
-        let (below, beside) = (
-            within(width, height * SHARE, true),
-            within(width * SHARE, height, false),
-        );
+        let below = within(width, height * SHARE, true);
+        let beside = within(width * SHARE, height, false);
         let is_better =
             !below.is_tight && below.font.0 >= beside.font.0 && height * (1.0 - SHARE) >= CLUSTER;
         let is_landscape = width >= SIDE_BY_SIDE_IF_LOW && height < LOW;

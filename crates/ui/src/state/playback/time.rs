@@ -76,8 +76,7 @@ impl Page {
             // Proposing the typed values counts as the step.
             TimeAction::Step if starts => self.pause(),
             TimeAction::Play if self.plays_with_notes() => self.play_with_notes(),
-            TimeAction::Play => self.time.mode = Mode::Playing,
-            TimeAction::PlayThrough => self.time.mode = Mode::Playing,
+            TimeAction::Play | TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
             TimeAction::Due => self.pause_if_over(),
             // Manual delivery has nothing to animate, so a step performs one action at once.
@@ -197,7 +196,7 @@ impl Page {
             self.sync_clock();
             if is_at_question {
                 self.arrive_at_question();
-            } else if let (true, Some(note)) = (arrived, note) {
+            } else if arrived && let Some(note) = note {
                 self.arrive_at_note(note);
             }
         }
@@ -258,14 +257,14 @@ impl Page {
             }
             return;
         }
-        if self.is_idle() || self.is_at_end() {
-            // The run of a livelock loops back to the start of its cycle, which would repeat the same way with higher
-            // ballots.
-            if let Some((begin, _)) = self.shown_cycle() {
-                self.seek_with(|run| run.seek(begin));
-                self.time.mode = Mode::Playing;
-                return;
-            }
+        // The run of a livelock loops back to the start of its cycle, which would repeat the same way with higher
+        // ballots.
+        if (self.is_idle() || self.is_at_end())
+            && let Some((begin, _)) = self.shown_cycle()
+        {
+            self.seek_with(|run| run.seek(begin));
+            self.time.mode = Mode::Playing;
+            return;
         }
         if self.is_idle() {
             match self.notes.next_stop.take() {

@@ -157,12 +157,8 @@ impl Page {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
         // Each edit records how many commands preceded it. Cap that at the commands done so far, so that the new
         // commands count as later than all edits.
-        for step in self
-            .history
-            .undo_stack
-            .iter_mut()
-            .filter(|step| step.shown == run.id())
-        {
+        let steps = self.history.undo_stack.iter_mut();
+        for step in steps.filter(|step| step.shown == run.id()) {
             step.commands = step.commands.min(run.commands_done());
         }
         self.history.redo_stack.clear();
@@ -316,12 +312,8 @@ impl Page {
     /// shown run's id.
     pub(in crate::state) fn substitute_run(&mut self, gone: RunId) -> RunId {
         let now = self.run().id();
-        let changes = self
-            .history
-            .undo_stack
-            .iter_mut()
-            .chain(&mut self.history.redo_stack);
-        for step in changes {
+        let history = &mut self.history;
+        for step in history.undo_stack.iter_mut().chain(&mut history.redo_stack) {
             step.target.substitute(gone, now);
             if step.shown == gone {
                 step.shown = now;
@@ -358,12 +350,11 @@ impl Page {
         match renamed {
             Ok(()) if *old == *name => None,
             Ok(()) => {
-                let drafts = self
-                    .sandbox
-                    .drafts
-                    .iter_mut()
-                    .filter(|(known, _)| *known == old);
-                drafts.for_each(|(known, _)| *known = name.into());
+                for (known, _) in &mut self.sandbox.drafts {
+                    if *known == old {
+                        *known = name.into();
+                    }
+                }
                 Some(old)
             }
             Err(_) if taken.is_some() => {
