@@ -28,10 +28,8 @@ pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
             let solution = dialog(Dialog::Solution, None, page, dispatch, || {
                 solution(entry, &editor.catalog, dispatch)
             });
-            let is_borrowed = editor
-                .catalog
-                .before(entry)
-                .is_some_and(|it| !storage::has_passed(&it.id))
+            let before = editor.catalog.before(entry);
+            let is_borrowed = before.is_some_and(|it| !storage::has_passed(&it.id))
                 && *editor.origin.source == entry.source;
             html! { <Exercise {is_borrowed} key={entry.id.clone()} id={entry.id.clone()} catalog={ByAddress(editor.catalog.clone())} {solution} /> }
         }
@@ -51,10 +49,8 @@ pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws an example's summary, with a link to the pair that includes it, or else to the course of exercises.
 fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
-    let pair = catalog
-        .pairs
-        .iter()
-        .find(|it| it.sides.iter().any(|it| it.example == entry.id));
+    let mut pairs = catalog.pairs.iter();
+    let pair = pairs.find(|it| it.sides.iter().any(|it| it.example == entry.id));
     let (lead, label) = pair.map_or((" Or take the course: ", "Build Paxos yourself"), |it| {
         (" Or see ", &it.title)
     });
@@ -62,10 +58,8 @@ fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     let (catalog, dispatch) = (catalog.clone(), dispatch.clone());
     let onclick = move |_| {
         // The first exercise that the user has not passed.
-        let open = catalog
-            .course
-            .iter()
-            .find(|it| !storage::has_passed(&it.id));
+        let mut course = catalog.course.iter();
+        let open = course.find(|it| !storage::has_passed(&it.id));
         let exercise = open.or(catalog.course.first());
         if let Some(id) = pair.as_ref().or(exercise.map(|it| &it.id)) {
             visit(&catalog, id, false, &dispatch);

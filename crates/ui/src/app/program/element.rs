@@ -79,62 +79,45 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
             run.cursor().steps
         };
         let process = process.map(|id| &*setup.spec(id).name);
-        report(
-            "event",
-            json!({"at": at, "event": name, "text": format!("{}.", names.fact(&event.fact)), "process": process}),
-        );
-        learned.map(|it| {
-            report(
-                "learned",
-                json!({"at": at, "process": process, "value": it.text}),
-            )
-        });
+        let text = format!("{}.", names.fact(&event.fact));
+        let detail = json!({"at": at, "event": name, "text": text, "process": process});
+        report("event", detail);
+        if let Some(learned) = learned {
+            let detail = json!({"at": at, "process": process, "value": learned.text});
+            report("learned", detail);
+        }
     }
     let violations = cluster.observer().violations.iter();
     let violations =
         Vec::from_iter(violations.map(|found| (run.id(), found.property, found.text.clone())));
     let reported = REPORTED.replace(violations.clone());
     for (_, property, text) in violations.iter().filter(|found| !reported.contains(found)) {
-        report(
-            "violation",
-            json!({"at": run.cursor().steps, "invariant": property.name(), "meaning": text}),
-        );
+        let detail =
+            json!({"at": run.cursor().steps, "invariant": property.name(), "meaning": text});
+        report("violation", detail);
     }
 }
 
 /// Removes the indentation that a listing has inside a page's HTML.
 fn dedent(text: &str) -> String {
-    let lines = Vec::from_iter(
-        text.trim_end()
-            .lines()
-            .skip_while(|it| it.trim().is_empty()),
-    );
-    let indent = |line: &&str| line.bytes().take_while(|it| b" \t".contains(it)).count();
-    let least = lines
-        .iter()
-        .filter(|it| !it.trim().is_empty())
-        .map(indent)
-        .min()
-        .unwrap_or(0);
+    let is_blank = |line: &&str| line.trim().is_empty();
+    let lines = text.trim_end().lines().skip_while(is_blank);
+    let indent = |line: &str| line.bytes().take_while(|it| b" \t".contains(it)).count();
+    let least = lines.clone().filter(|it| !is_blank(it)).map(indent).min();
     lines
-        .iter()
-        .flat_map(|it| [it.get(least..).unwrap_or_default(), "\n"])
+        .flat_map(|it| [it.get(least.unwrap_or(0)..).unwrap_or_default(), "\n"])
         .collect()
 }
 
 /// Returns the action for the element's method `load`, which takes an example's id, code, or a scenario file.
 pub fn load(page: &Page, text: &str) -> Result<Action, String> {
     let catalog = &page.editor.catalog;
-    let document = match catalog
-        .get(text)
-        .and_then(|_| storage::find(catalog, text, true))
-    {
+    let is_in_word = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
+    let known = catalog.get(text);
+    let document = match known.and_then(|_| storage::find(catalog, text, true)) {
         Some(document) => document,
         // A single word must have been meant as an id, not as code.
-        None if text
-            .bytes()
-            .all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it)) =>
-        {
+        None if text.bytes().all(is_in_word) => {
             return Err(format!("load: there is no program “{}”", shorten(text, 60)));
         }
         None => Document::of_file("Program", &dedent(text), true)?,
@@ -151,13 +134,10 @@ pub fn seek(steps: Option<f64>) -> Result<Action, String> {
 /// Returns the action for the element's method `step` or `stepBack`.
 pub fn step(page: &Page, action: TimeAction) -> Action {
     let steps = page.run().cursor().steps;
-    Action::Code(CodeAction::Seek(
-        if matches!(action, TimeAction::StepBack) {
-            steps.saturating_sub(1)
-        } else {
-            steps + 1
-        },
-    ))
+    Action::Code(CodeAction::Seek(match action {
+        TimeAction::StepBack => steps.saturating_sub(1),
+        _ => steps + 1,
+    }))
 }
 
 /// Returns the action for the element's method `do`, which gives the cluster a command.

@@ -93,22 +93,16 @@ pub fn send_batch(page: &Page) {
 #[hook]
 pub fn use_workers(page: &Page, dispatch: &UseReducerDispatcher<Page>) {
     use_memo((), |()| DISPATCH.set(Some(dispatch.clone())));
-    let job = page
-        .editor
-        .checks
-        .as_ref()
-        .and_then(|it| it.running.clone());
+    let checks = page.editor.checks.as_ref();
+    let job = checks.and_then(|it| it.running.clone());
     use_effect_with(job, |job| {
         if let Some((_, job)) = job {
             let number = job.number;
             let on_progress = Closure::<dyn Fn(String)>::new(move |json| {
                 report(CodeAction::Progress(number, json))
             });
-            search(
-                &job.json,
-                on_progress.into_js_value(),
-                on_result(move |it| CodeAction::Finished(number, it)),
-            );
+            let done = on_result(move |result| CodeAction::Finished(number, result));
+            search(&job.json, on_progress.into_js_value(), done);
         }
         stop_search
     });

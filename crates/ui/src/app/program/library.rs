@@ -20,23 +20,16 @@ use crate::scenario::limits;
 
 /// Draws the library and its button, which shows the title of the open document.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
-    let title = page.editor.document.title.clone();
-    dialog(
-        Dialog::Scenarios,
-        Some(title.into()),
-        page,
-        dispatch,
-        || content(page, dispatch),
-    )
+    let title = Some(page.editor.document.title.clone().into());
+    dialog(Dialog::Scenarios, title, page, dispatch, || {
+        content(page, dispatch)
+    })
 }
 
 /// Saves a document's code as a file.
 pub fn download(document: &Document) {
-    save(
-        &format!("{}.js", document.file_stem()),
-        "text/javascript",
-        &document.source,
-    );
+    let name = document.file_stem() + ".js";
+    save(&name, "text/javascript", &document.source);
 }
 
 fn content(page: &Page, dispatch: &Dispatch) -> Html {
@@ -50,11 +43,8 @@ fn content(page: &Page, dispatch: &Dispatch) -> Html {
     };
     let example = |it: &Entry| {
         let summary = it.summary.split_inclusive(". ").next().unwrap_or_default();
-        item(
-            &it.id,
-            it.title.clone(),
-            html! { <span>{ prose(summary) }</span> },
-        )
+        let details = html! { <span>{ prose(summary) }</span> };
+        item(&it.id, it.title.clone(), details)
     };
     let exercise = |it: &Entry| {
         let state = html! { if storage::has_passed(&it.id) { <span class="state"><b>{ "✓ Passed" }</b></span> } };
@@ -110,17 +100,12 @@ fn current(page: &Page, dispatch: &Dispatch) -> Html {
         html! { <button type="button" {onclick}>{ label }</button> }
     };
     // “Start over” restores an exercise's starting code, or the code that an embedded page was opened with.
-    let exercise = page
-        .editor
-        .exercise()
-        .map(|it| page.editor.catalog.start_of(it, storage::saved));
+    let exercise = page.editor.exercise();
+    let exercise = exercise.map(|it| page.editor.catalog.start_of(it, storage::saved));
     let original = exercise.or(page.embed.map(|_| page.editor.origin.source.clone()));
     let start_over = original.map(|it| Action::Code(CodeAction::Request(Request::Replace(it))));
-    let others = session
-        .runs()
-        .iter()
-        .enumerate()
-        .filter(|(_, it)| it.id() != session.run().id());
+    let all = session.runs().iter().enumerate();
+    let others = all.filter(|(_, it)| it.id() != session.run().id());
     let runs = Vec::from_iter(others.map(|(index, run)| {
         let what = describe(run);
         let onclick = press(dispatch, Action::History(HistoryAction::ShowRun(run.id())));
@@ -195,13 +180,7 @@ fn describe(run: &Run) -> String {
     let what = violated.map_or(format!("{acceptors} {noun}"), |it| {
         format!("counterexample to {}", it.name())
     });
-    let mut notes = run
-        .narration()
-        .into_iter()
-        .flat_map(|narration| &narration.notes);
-    what + if notes.any(|note| note.origin == Origin::Author) {
-        ", with your notes"
-    } else {
-        ""
-    }
+    let mut notes = run.narration().into_iter().flat_map(|it| &it.notes);
+    let has_notes = notes.any(|note| note.origin == Origin::Author);
+    what + if has_notes { ", with your notes" } else { "" }
 }

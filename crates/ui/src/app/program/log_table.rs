@@ -50,28 +50,17 @@ impl LogReader for Clients {
             |it: &Column| html! { <col class={(!it.summary.is_empty()).then_some("gap")} /> };
         let sign = |(class, (sign, meaning)): (&'static str, (&str, &str))| html! { <span {class}><i>{ sign }</i>{ meaning }</span> };
         let second = table.columns.get(1).map(|column| column.key);
+        let heads = table.columns.iter().map(|column| head(column, second));
+        let legend = table.legend.iter().map(|&(mark, _)| sign(style(mark)));
         let grid = Grid {
             columns: table.columns.iter().map(column).collect(),
-            head: (
-                "slot".into(),
-                table
-                    .columns
-                    .iter()
-                    .map(|column| head(column, second))
-                    .collect(),
-            ),
+            head: ("slot".into(), heads.collect()),
             rows: table.rows.iter().map(row).collect(),
-            legend: table
-                .legend
-                .iter()
-                .map(|&(mark, _)| sign(style(mark)))
-                .collect(),
+            legend: legend.collect(),
             ..Grid::default()
         };
-        let statuses = cluster
-            .processes()
-            .filter_map(|it| it.1.node.status.as_ref());
-        let error = statuses.filter_map(|it| it.error.as_ref()).next();
+        let mut processes = cluster.processes();
+        let error = processes.find_map(|(_, it)| it.node.status.as_ref()?.error.as_ref());
         html! {
             <>
                 if let Some((cause, line)) = error {

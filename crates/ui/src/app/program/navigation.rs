@@ -147,11 +147,8 @@ fn follow(catalog: &Catalog, is_embedded: bool, autoplays: bool, dispatch: &Disp
 /// (`awaited`), waits for that instead.
 #[hook]
 pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
-    let (catalog, dispatch, wanted) = (
-        page.editor.catalog.clone(),
-        dispatch.clone(),
-        wanted.clone(),
-    );
+    let catalog = page.editor.catalog.clone();
+    let (dispatch, wanted) = (dispatch.clone(), wanted.clone());
     use_effect_with(page.editor.document.id.clone(), |id| {
         // Remember the open program, for the main page's “Your code” link. Skip a program from a share link, because
         // its id alone cannot reopen it.

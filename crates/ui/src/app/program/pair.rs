@@ -53,17 +53,13 @@ pub fn pair_caption(page: &Page, side_by_side: &SideBySide, side: usize) -> Opti
 /// Draws the tools and the code below the time slider, if this is a pair.
 pub fn pair_tools(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Option<Html> {
     page.shown_pair()?;
-    let (sides, now) = (
-        &side_by_side.comparison.sides,
-        side_by_side.instant.get() as u64,
-    );
+    let sides = &side_by_side.comparison.sides;
+    let now = side_by_side.instant.get() as u64;
     let captions = sides.each_ref().map(|it| page.captions_of(&it.name));
     let chapter = |(index, caption): (usize, &Caption)| {
         // Each side has its own time for this caption. Seek to the later one, so that both sides have reached it.
-        let at = captions
-            .iter()
-            .filter_map(|it| Some(it.get(index)?.at))
-            .fold(0, u64::max);
+        let times = captions.iter().filter_map(|it| Some(it.get(index)?.at));
+        let at = times.max().unwrap_or(0);
         let is_current = captions_apply(page, now)
             && caption.at <= now
             && captions[0].get(index + 1).is_none_or(|it| now < it.at);
@@ -97,10 +93,8 @@ fn faults(cluster: &Cluster, dispatch: &Dispatch) -> Html {
     let ids = Vec::from_iter(cluster.processes().map(|it| it.0));
     let servers = || ids.iter().copied().filter(|it| !cluster.roles(*it).client);
     let switch = |id: ProcessId, verb: &str, is_on: bool, action: PairAction| {
-        let (name, onclick) = (
-            cluster.config().program.name(id).to_owned(),
-            on_code(dispatch, CodeAction::Pair(action)),
-        );
+        let name = cluster.config().program.name(id).to_owned();
+        let onclick = on_code(dispatch, CodeAction::Pair(action));
         html! { <button type="button" aria-label={format!("{verb} {name}")} aria-pressed={is_on.to_string()} {onclick}>{ name }</button> }
     };
     let is_down = |id| cluster.process(id).is_some_and(|it| !it.up);

@@ -11,7 +11,7 @@ use super::library::library;
 use super::markup::on_code;
 use super::verdict::verdict;
 use crate::app::browser::identity::ByAddress;
-use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
+use crate::app::state::program::{Checks, CodeAction, Request, Rewind, sentence};
 use crate::app::state::{Action, Dispatch, HistoryAction, Page};
 
 /// The pause in typing after which the code runs, in milliseconds.
@@ -142,11 +142,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
     // Yew can skip the effects of several renderings. Unlike its text, the document's address then still shows an edit.
     let edited = || ByAddress(state.document.clone());
     use_effect_with((is_typing, edited()), move |_| {
-        let timer = is_typing.then(|| {
-            Timeout::new(PAUSE, move || {
-                dispatch.dispatch(Action::Code(CodeAction::Settle))
-            })
-        });
+        let settle = move || dispatch.dispatch(Action::Code(CodeAction::Settle));
+        let timer = is_typing.then(|| Timeout::new(PAUSE, settle));
         move || drop(timer)
     });
 
@@ -165,22 +162,16 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
             editor().mark_changed(&serde_json::json!(changed.changed_lines()).to_string());
         }
     });
-    use_effect_with(
-        (state.opened, edited(), is_typing, page.problem()),
-        |(_, _, is_typing, problem)| {
-            if !is_typing {
-                let (line, message) = problem
-                    .as_ref()
-                    .map_or((None, ""), |it| (it.line, &it.message));
-                editor().show_problem(line, &sentence(message));
-            }
-        },
-    );
+    let shown = (state.opened, edited(), is_typing, page.problem());
+    use_effect_with(shown, |(_, _, is_typing, problem)| match problem {
+        _ if *is_typing => {}
+        Some(problem) => editor().show_problem(problem.line, &sentence(&problem.message)),
+        None => editor().show_problem(None, ""),
+    });
     let unreached = state
         .checks
-        .as_ref()
-        .map(|checks| checks.unreached_lines())
-        .unwrap_or_default();
+        .as_deref()
+        .map_or_default(Checks::unreached_lines);
     use_effect_with(unreached, |lines| editor().mark_unreached(lines));
     // A memo instead of an effect: CodeMirror reads the layout, which in an effect would force a layout of the page
     // that was just changed.

@@ -141,13 +141,9 @@ impl Saver {
         if self.page.as_ref().is_some_and(|it| it.editor.is_typing) {
             return self.save();
         }
-        let document = self
-            .page
-            .as_ref()
-            .map(|it| &it.editor.document)
-            .filter(|it| it.kind != Kind::Shared);
+        let document = self.page.as_ref().map(|it| &it.editor.document);
         let stored = document
-            .filter(|it| storage::read(&it.id) != self.known)
+            .filter(|it| it.kind != Kind::Shared && storage::read(&it.id) != self.known)
             .and_then(|it| storage::saved(&it.id));
         if stored.is_some() {
             self.timer = None;

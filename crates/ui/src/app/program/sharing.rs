@@ -61,14 +61,12 @@ pub fn playground_url(page: &Page) -> String {
         /// every step of playback.
         static LATEST: RefCell<((u32, u32), String)> = RefCell::default();
     }
-    let version = (
-        page.editor.opened,
-        if page.time.mode.is_playing() {
-            page.user_actions
-        } else {
-            page.revision
-        },
-    );
+    let revision = if page.time.mode.is_playing() {
+        page.user_actions
+    } else {
+        page.revision
+    };
+    let version = (page.editor.opened, revision);
     LATEST.with_borrow_mut(|(known, url)| {
         if std::mem::replace(known, version) != version {
             let link = page.document_with(&page.run()).to_link();
@@ -139,10 +137,8 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     put("title", page.shared_title().into());
     put("protocol", "program".into());
     if Reflect::has(&event.detail(), &"session".into()).unwrap_or_default() {
-        put(
-            "narrated",
-            if page.is_narrated() { "yes" } else { "" }.into(),
-        );
+        let narrated = if page.is_narrated() { "yes" } else { "" };
+        put("narrated", narrated.into());
         let run = &*page.run();
         let votes = crate::Active::view_of_votes(&run.scenario().setup, run.cluster());
         put("votes", votes.map_or("", View::name).into());
@@ -153,12 +149,10 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     match share_link(page, run) {
         Ok(link) => put("link", link.trim_start_matches("?code=link#").into()),
         Err((.., text)) if crate::scenario::sniff::is_json(&text) => put("json", text.into()),
-        Err(_) => put(
-            "json",
-            serde_json::json!({"version": 1, "program": &*page.editor.document.source})
-                .to_string()
-                .into(),
-        ),
+        Err(_) => {
+            let file = serde_json::json!({"version": 1, "program": &*page.editor.document.source});
+            put("json", file.to_string().into());
+        }
     }
 }
 

@@ -21,11 +21,9 @@ const MAX_INLINE_CHARS: usize = 32;
 /// Draws a banner if the shown run is not from the code in the editor. Presentation mode has no status line, so in that
 /// mode the banner also reports a violation.
 pub fn banner(page: &Page) -> Html {
-    let outcome = page
-        .teaching
-        .presents
-        .then(|| outcome(page.run().cluster()));
-    if let Some((text, Tone::Violation)) = outcome.flatten() {
+    if page.teaching.presents
+        && let Some((text, Tone::Violation)) = outcome(page.run().cluster())
+    {
         return html! { <p class="rules-off violated" role="status"><span class="wrong">{ text }</span></p> };
     }
     let text = match (&page.editor.problem, page.editor.has_run) {
@@ -60,8 +58,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     if !page.editor.has_run {
         return Html::default();
     }
-    let (session, advice) = (page.session.borrow(), page.advice());
-    let run = session.run();
+    let (run, advice) = (&*page.run(), page.advice());
     let look = Look::of(run);
     let stopped = page.stopped().map(|problem| {
         let text = format!("The run stops here. {}", sentence(&problem.message));
@@ -125,12 +122,8 @@ pub fn condition(_: &Setup, cluster: &Cluster, id: ProcessId, process: &Process)
         false => html! { <li><code translate="no">{ format!("{name} = {text}") }</code></li> },
     };
     let used = used_variables(cluster, id);
-    let unused = process
-        .node
-        .variables
-        .iter()
-        .flat_map(|it| it.rows())
-        .filter(|it| process.up && !used.contains(it));
+    let rows = process.node.variables.iter().flat_map(|it| it.rows());
+    let unused = rows.filter(|it| process.up && !used.contains(it));
     let unused = Vec::from_iter(unused.map(|it| item(&it.name, &it.text)));
     html! {
         <>

@@ -54,11 +54,9 @@ pub fn find(catalog: &Catalog, id: &str, is_embedded: bool) -> Option<Document> 
 
 /// Returns the user's own programs, oldest first.
 pub fn own() -> Vec<Document> {
-    let keys = storage().map_or_else(Vec::new, |it| keys(&it));
-    let mut ids = Vec::from_iter(
-        keys.iter()
-            .filter_map(|it| Some(it.strip_prefix(PREFIX)?.to_owned())),
-    );
+    let keys = storage().map_or_default(|it| keys(&it));
+    let id = |key: &String| Some(key.strip_prefix(PREFIX)?.to_owned());
+    let mut ids = Vec::from_iter(keys.iter().filter_map(id));
     PENDING.with_borrow(|it| ids.extend(it.keys().cloned()));
     ids.sort_unstable();
     ids.dedup();
@@ -91,10 +89,8 @@ pub fn new_name(title: &str) -> (String, String) {
     };
     let mut ids = (js_sys::Date::now() as u64..).flat_map(id);
     let title = titles.find(|title| own.iter().all(|it| it.title != *title));
-    (
-        ids.find(|id| read(id).is_none()).unwrap_or_default(),
-        title.unwrap_or_default(),
-    )
+    let id = ids.find(|id| read(id).is_none());
+    (id.unwrap_or_default(), title.unwrap_or_default())
 }
 
 /// Saves a document's JSON. If the browser refuses, [`unsaved`] lists it.
@@ -114,11 +110,9 @@ pub fn remove(id: &str) {
 fn save_pending() {
     let (storage, tab) = (storage(), tab_storage());
     PENDING.with_borrow_mut(|all| {
-        all.retain(|id, json| {
-            storage
-                .as_ref()
-                .is_none_or(|it| it.set_item(&format!("{PREFIX}{id}"), json).is_err())
-        });
+        if let Some(storage) = storage {
+            all.retain(|id, json| storage.set_item(&format!("{PREFIX}{id}"), json).is_err());
+        }
         // Remove the old list first, so that it cannot return after a reload if the new one is empty or is refused too.
         tab.as_ref().map(|it| it.remove_item(UNSAVED));
         let json = serde_json::json!(Vec::from_iter(all.iter())).to_string();

@@ -117,9 +117,8 @@ impl Catalog {
         for entry in catalog.bugs.iter_mut().chain(&mut catalog.pairs) {
             let id = entry.sides.last().map_or(&entry.example, |it| &it.example);
             if let Some(example) = catalog.examples.iter().find(|it| it.id == *id) {
-                entry.source = example
-                    .source
-                    .replacen(&entry.broken[0], &entry.broken[1], 1);
+                let [right, wrong] = &entry.broken;
+                entry.source = example.source.replacen(right, wrong, 1);
                 entry.crashes = entry.crashes.max(example.crashes);
             }
         }
@@ -156,10 +155,8 @@ impl Catalog {
 
     /// Returns the title for the user's copy of a document. Code that has replaced an example is not named after it.
     pub fn title_of_copy(&self, document: &Document) -> String {
-        match self
-            .get(&document.id)
-            .filter(|_| document.kind == Kind::Shared)
-        {
+        match self.get(&document.id) {
+            Some(_) if document.kind != Kind::Shared => document.title.clone(),
             Some(example) if is_rewrite(&example.source, &document.source) => UNTITLED.into(),
             Some(_) => format!("{}, edited", document.title),
             None => document.title.clone(),
@@ -174,16 +171,12 @@ impl Catalog {
         let mut scores = vec![0; all.len()];
         for word in words(source) {
             let having = Vec::from_iter((0..all.len()).filter(|&index| all[index].contains(&word)));
-            having.iter().for_each(|&index| {
-                scores[index] += 100_000 / having.len() / all[index].len().isqrt()
-            });
+            for &index in &having {
+                scores[index] += 100_000 / having.len() / all[index].len().isqrt();
+            }
         }
-        let (nearest, _) = self
-            .examples
-            .iter()
-            .zip(scores)
-            .rev()
-            .max_by_key(|&(_, score)| score)?;
+        let scored = self.examples.iter().zip(scores);
+        let (nearest, _) = scored.rev().max_by_key(|&(_, score)| score)?;
         Some(nearest)
     }
 
@@ -212,9 +205,8 @@ impl Catalog {
 
     /// Returns the exercise or example that follows an exercise.
     pub fn after(&self, exercise: &Entry) -> Option<&Entry> {
-        let next = self
-            .position(&exercise.id)
-            .and_then(|it| self.course.get(it + 1));
+        let position = self.position(&exercise.id);
+        let next = position.and_then(|it| self.course.get(it + 1));
         next.or_else(|| self.get(exercise.next.as_ref()?))
     }
 
@@ -222,12 +214,7 @@ impl Catalog {
     /// unless that has failed: then on their last answer that passed, or else on the solution.
     pub fn start_of(&self, exercise: &Entry, saved: impl Fn(&str) -> Option<Document>) -> Rc<str> {
         let previous = self.before(exercise).and_then(|it| saved(&it.id));
-        let answer = previous.and_then(|answer| {
-            answer
-                .is_unchecked
-                .then_some(answer.source)
-                .or(answer.passed)
-        });
+        let answer = previous.and_then(|it| it.is_unchecked.then_some(it.source).or(it.passed));
         answer.map_or(exercise.source.as_str().into(), |it| {
             exercise.with_additions(&it).into()
         })
@@ -261,11 +248,8 @@ fn words(source: &str) -> Vec<String> {
     let pieces = source
         .as_bytes()
         .chunk_by(|one, next| one.is_ascii_alphabetic() && next.is_ascii_lowercase());
-    let mut words = Vec::from_iter(
-        pieces
-            .filter(|word| word.len() > 3)
-            .map(|word| String::from_utf8_lossy(word).to_ascii_lowercase()),
-    );
+    let lowercase = |word| String::from_utf8_lossy(word).to_ascii_lowercase();
+    let mut words = Vec::from_iter(pieces.filter(|word| word.len() > 3).map(lowercase));
     words.sort_unstable();
     words.dedup();
     words
@@ -279,9 +263,7 @@ impl Entry {
 
     /// Returns whether the entry's run has clients that keep sending commands.
     pub(super) fn is_live(&self) -> bool {
-        self.scenario
-            .as_ref()
-            .is_some_and(|it| it["workload"].is_u64())
+        matches!(&self.scenario, Some(file) if file["workload"].is_u64())
     }
 
     /// Returns the previous answer with this exercise's additions appended.
@@ -324,6 +306,7 @@ impl Entry {
         };
         let source: Rc<str> = self.source.as_str().into();
         let passes = !self.is_exercise() && self.violates.is_none();
+        let fixed = self.switched(&source).map(|(_, fixed)| fixed.into());
         Document {
             id: self.id.clone(),
             kind: if self.is_exercise() {
@@ -333,10 +316,7 @@ impl Entry {
             },
             title: self.title.clone(),
             // The last code that passed the checks: for a bug, the code without it, and for a correct example, its own.
-            passed: self
-                .switched(&source)
-                .map(|it| it.1.into())
-                .or(passes.then(|| source.clone())),
+            passed: fixed.or(passes.then(|| source.clone())),
             source,
             has_crash: self.crashes > 0,
             is_new: true,

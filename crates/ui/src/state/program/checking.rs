@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::checks::{Checks, MANY_STEPS, Options, Problem, Stage};
 use super::document::processes;
-use super::report::Update;
+use super::report::{Report, Update};
 use crate::scenario::Scenario;
 use crate::simulation::ProcessSpec;
 use crate::state::Page;
@@ -23,25 +23,19 @@ impl Page {
             let mut processes = self.scenario().setup.processes.clone();
             processes.retain(|process| !process.roles.client);
             // A search has four values, and acceptors propose only those that the other proposers leave.
-            let proposers = processes
-                .iter_mut()
-                .filter(|process| process.roles.proposer);
-            let (acceptors, others): (Vec<_>, Vec<_>) =
-                proposers.partition(|process| process.roles.acceptor);
-            let surplus = acceptors
-                .into_iter()
-                .skip(4_usize.saturating_sub(others.len()));
-            for process in surplus.filter(|_| !self.program().uses_servers()) {
-                process.roles.proposer = false;
+            let proposers = processes.iter_mut().filter(|it| it.roles.proposer);
+            let (acceptors, others): (Vec<_>, Vec<_>) = proposers.partition(|it| it.roles.acceptor);
+            let room = 4_usize.saturating_sub(others.len());
+            if !self.program().uses_servers() {
+                for process in acceptors.into_iter().skip(room) {
+                    process.roles.proposer = false;
+                }
             }
             return processes;
         };
-        let file =
-            json!({"version": 1, "processes": processes(exercise.acceptors, exercise.servers)})
-                .to_string();
-        Scenario::parse_json(&file)
-            .map(|it| it.setup.processes)
-            .unwrap_or_default()
+        let processes = processes(exercise.acceptors, exercise.servers);
+        let file = json!({"version": 1, "processes": processes}).to_string();
+        Scenario::parse_json(&file).map_or_default(|it| it.setup.processes)
     }
 
     /// Returns the default checks, for code that is not an answer to an exercise.
@@ -125,9 +119,8 @@ impl Page {
         if let Some((checks, index)) = self.running_stage(job) {
             let stage = &mut checks.stages[index];
             stage.progress = serde_json::from_str(json).unwrap_or_default();
-            if let Ok(Update {
-                without_faults: Some(report),
-            }) = serde_json::from_str(json)
+            if let Ok(Update { without_faults }) = serde_json::from_str(json)
+                && let Some(report) = without_faults
             {
                 stage.without_faults = Some(report.into());
             }
@@ -138,11 +131,8 @@ impl Page {
     pub(super) fn on_finished(&mut self, job: u32, result: Result<String, Problem>) {
         self.editor.jobs += 1;
         let next = self.editor.jobs;
-        let background = self
-            .editor
-            .exercise()
-            .is_none()
-            .then(|| self.background_runs());
+        let is_exercise = self.editor.exercise().is_some();
+        let background = (!is_exercise).then(|| self.background_runs());
         let Some((checks, index)) = self.running_stage(job) else {
             return;
         };
@@ -153,17 +143,16 @@ impl Page {
             message: format!("the result of the check cannot be read: {why}"),
             line: None,
         };
-        match result.and_then(|json| serde_json::from_str(&json).map_err(unreadable)) {
-            Ok(report) => stage.report = Some(Rc::new(report)),
-            Err(problem) => {
-                checks.problem = Some(problem);
-                return Rc::make_mut(&mut self.editor.document).is_unchecked = false;
-            }
-        }
-        let needs_learner = stage
-            .report
-            .as_ref()
-            .is_some_and(|report| report.needs_second_learner);
+        let report: Report =
+            match result.and_then(|it| serde_json::from_str(&it).map_err(unreadable)) {
+                Ok(report) => report,
+                Err(problem) => {
+                    checks.problem = Some(problem);
+                    return Rc::make_mut(&mut self.editor.document).is_unchecked = false;
+                }
+            };
+        let needs_learner = report.needs_second_learner;
+        stage.report = Some(Rc::new(report));
         let (passes, is_violated) = (stage.passes(), stage.violation().is_some());
         if needs_learner && stage.added_learner.is_none() {
             // A lone learner may have hidden a disagreement, so repeat the stage with a second one. The empty name
@@ -178,11 +167,8 @@ impl Page {
                 checks.start(index + 1, next, false);
             }
         }
-        let (source, has_passed, is_final) = (
-            checks.source.clone(),
-            checks.have_passed(),
-            checks.running.is_none(),
-        );
+        let source = checks.source.clone();
+        let (has_passed, is_final) = (checks.have_passed(), checks.running.is_none());
         if self.editor.document.is_unchecked && (is_final || has_passed) {
             Rc::make_mut(&mut self.editor.document).is_unchecked = false;
         }
@@ -201,7 +187,7 @@ impl Page {
         // If the user has not touched a newly opened exercise yet, show the run that breaks its starting code.
         let is_untouched =
             self.editor.document.is_new && !self.editor.is_written && self.dialog.is_none();
-        if is_violated && is_untouched && self.editor.exercise().is_some() {
+        if is_violated && is_untouched && is_exercise {
             Rc::make_mut(&mut self.editor.document).is_new = false;
             self.editor.keeps_code_shown = true;
             self.load_counterexample(index, false);

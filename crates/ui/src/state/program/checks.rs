@@ -104,10 +104,7 @@ impl Stage {
     pub(super) fn is_too_slow(&self) -> bool {
         self.options.bounds.steady_state
             && self.violation() == Some(Property::Progress)
-            && self
-                .report
-                .as_ref()
-                .is_some_and(|report| report.retries.is_empty())
+            && self.report.as_ref().is_some_and(|it| it.retries.is_empty())
     }
 
     pub(super) fn outcome(&self) -> Option<Outcome> {
@@ -146,16 +143,9 @@ impl Stage {
         };
         let has_note = report.violation() == Some(Property::Progress)
             && (self.is_too_slow() || !report.stalls_without_faults());
+        let steps = report.trace.iter().map(|step| step.ticks.unwrap_or(1));
         let note = has_note.then(|| Note {
-            when: When::At(
-                found.time_after(
-                    report
-                        .trace
-                        .iter()
-                        .map(|step| step.ticks.unwrap_or(1))
-                        .sum(),
-                ),
-            ),
+            when: When::At(found.time_after(steps.sum())),
             title: title.into(),
             text: report.brief_cause().into(),
             about: Vec::new(),
@@ -206,16 +196,8 @@ impl Checks {
 
     /// Returns the first lines of the functions that the latest random runs have not reached.
     pub fn unreached_lines(&self) -> Vec<u32> {
-        let latest = self
-            .stages
-            .iter()
-            .flat_map(|stage| &stage.report)
-            .next_back();
-        latest
-            .iter()
-            .flat_map(|report| &report.about.unreached)
-            .map(|function| function.line)
-            .collect()
+        let latest = self.stages.iter().rev().find_map(|it| it.report.as_ref());
+        latest.map_or_default(|report| report.about.unreached.iter().map(|it| it.line).collect())
     }
 
     /// Returns whether the verdict so far relies on random runs.
@@ -262,17 +244,14 @@ impl Checks {
         if is_check {
             (bounds.max_memory, bounds.shortest) = (Some(MAX_MEMORY), Some(is_small));
         }
-        let (kind, text) = (
-            if is_check { "check" } else { "test" },
-            if options.varies_size {
-                self.source.to_string()
-            } else {
-                cluster_file(&self.source, &processes)
-            },
-        );
-        let json = json!({"kind": kind, "name": "program", "text": text, "options": bounds})
-            .to_string()
-            .into();
+        let kind = if is_check { "check" } else { "test" };
+        let text = if options.varies_size {
+            self.source.to_string()
+        } else {
+            cluster_file(&self.source, &processes)
+        };
+        let job = json!({"kind": kind, "name": "program", "text": text, "options": bounds});
+        let json = job.to_string().into();
         (stage.report, stage.progress) = (None, Progress::default());
         self.running = Some((index, Job { number, json }));
     }

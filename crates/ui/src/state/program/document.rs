@@ -169,14 +169,10 @@ pub(super) fn first_run(
 
 /// Converts a list of actions for manual delivery into a scenario file, in which the number of an action is its time.
 fn schedule_file(run: &Value) -> Value {
-    let actions = run["script"]
-        .as_array()
-        .into_iter()
-        .flatten()
-        .filter_map(Value::as_object);
+    let actions = run["script"].as_array().into_iter().flatten();
     // `texts[n]` is the caption at time n: first the opening caption, and then one for each action.
     let (mut script, mut texts) = (Vec::new(), vec![run["opening"].clone()]);
-    for mut action in actions.cloned() {
+    for mut action in actions.filter_map(Value::as_object).cloned() {
         action.remove("noteFor");
         texts.push(action.remove("note").unwrap_or_default());
         action.insert("at".into(), (script.len() + 1).into());
@@ -232,11 +228,10 @@ impl Document {
         };
         let restarts = scenario.commands().any(|(_, it)| it.name() == "restart");
         Ok(Self {
-            title: [&scenario.title, "Untitled program"]
-                .into_iter()
-                .find(|it| !it.is_empty())
-                .unwrap_or_default()
-                .into(),
+            title: match &*scenario.title {
+                "" => "Untitled program".into(),
+                title => title.into(),
+            },
             source: file.source().into(),
             has_crash: restarts && file.expects_violation(),
             runs: vec![json!({"file": text})],
@@ -248,13 +243,11 @@ impl Document {
     pub fn parse(id: &str, json: &str) -> Option<Self> {
         let root: Value = serde_json::from_str(json).ok()?;
         let kind = KINDS.iter().find(|(_, name)| root["kind"] == *name);
+        let title = root["title"].as_str().unwrap_or("Untitled program");
         let document = Self {
             id: id.into(),
             kind: kind.map_or(Kind::Own, |it| it.0),
-            title: shorten(
-                root["title"].as_str().unwrap_or("Untitled program"),
-                limits::TITLE,
-            ),
+            title: shorten(title, limits::TITLE),
             source: root["source"].as_str()?.into(),
             passed: root["passed"].as_str().map(Rc::from),
             is_unchecked: root["isUnchecked"] == true,
@@ -319,16 +312,10 @@ impl Document {
 
     /// Returns the URL fragment that opens the document, or `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
+        let mut shared = self.clone();
+        shared.kind = Kind::Shared;
         // 9 is the compression level.
-        let bytes = compress_to_vec(
-            Self {
-                kind: Kind::Shared,
-                ..self.clone()
-            }
-            .to_json()
-            .as_bytes(),
-            9,
-        );
+        let bytes = compress_to_vec(shared.to_json().as_bytes(), 9);
         Some(format!("{LINK_PREFIX}2{}", BASE64URL_NOPAD.encode(&bytes)))
             .filter(|it| it.len() <= LINK_LIMIT)
     }

@@ -41,10 +41,9 @@ impl Page {
         // If the embedding page is going to send the program, show nothing until then.
         page.unavailable = wanted.awaited.then(Rc::default);
         page.editor.catalog = catalog.into();
-        wanted
-            .complaints
-            .iter()
-            .for_each(|it| page.warn(it.clone()));
+        for complaint in &wanted.complaints {
+            page.warn(complaint.clone());
+        }
         page
     }
 
@@ -76,11 +75,10 @@ impl Page {
 
     /// Returns the title that the user has given the run for sharing, or else that of the document.
     pub fn shared_title(&self) -> String {
-        let title = self
-            .narration()
-            .map(|it| it.title)
-            .filter(|it| !it.trim().is_empty());
-        title.unwrap_or_else(|| self.editor.document.title.clone())
+        match self.narration() {
+            Some(narration) if !narration.title.trim().is_empty() => narration.title,
+            _ => self.editor.document.title.clone(),
+        }
     }
 
     /// Returns the document with only this run, for sharing.
@@ -98,11 +96,8 @@ impl Page {
         // reader extra controls: for an exercise, a famous bug or a pair.
         let has_controls =
             |it: &&Entry| it.is_exercise() || it.reference.is_some() || self.shown_pair().is_some();
-        document.answers = self
-            .editor
-            .entry()
-            .filter(has_controls)
-            .map(|it| it.id.clone());
+        let entry = self.editor.entry().filter(has_controls);
+        document.answers = entry.map(|it| it.id.clone());
         document.title = self.shared_title();
         // Leave out the last code that passed if it has little in common with this code.
         document
@@ -132,11 +127,8 @@ impl Page {
     /// Returns the error to show in the code: from loading it, from the last step, or from the checks.
     pub fn problem(&self) -> Option<Problem> {
         let checked = || self.editor.checks.as_ref()?.problem.clone();
-        self.editor
-            .problem
-            .clone()
-            .or_else(|| self.stopped())
-            .or_else(checked)
+        let of_loading = self.editor.problem.clone();
+        of_loading.or_else(|| self.stopped()).or_else(checked)
     }
 
     /// Returns the error in the code with which the last step has stopped the run, if any.
@@ -173,22 +165,11 @@ impl Page {
                 marks.cause = message.line;
             }
             let learns = step.outcome.learns.iter().map(|it| it.line);
-            marks.calls = step
-                .messages
-                .iter()
-                .map(|(_, it)| it.line)
-                .chain(learns)
-                .chain(
-                    step.outcome
-                        .trail
-                        .paths
-                        .iter()
-                        .map(|it| it.2)
-                        .filter(|&it| !step.at_line(it).is_empty()),
-                )
-                .chain([step.outcome.return_line])
-                .flatten()
-                .collect();
+            let sends = step.messages.iter().map(|(_, message)| message.line);
+            let paths = step.outcome.trail.paths.iter().map(|it| it.2);
+            let paths = paths.filter(|&line| !step.at_line(line).is_empty());
+            let lines = sends.chain(learns).chain(paths);
+            marks.calls = lines.chain([step.outcome.return_line]).flatten().collect();
             marks.handler = step.handler.as_ref().map(|it| it.1);
             marks.failure = step.outcome.failure.as_ref().map(|it| it.line);
         }
@@ -200,10 +181,7 @@ impl Page {
     /// works, and no script can for code that relies on timers.
     fn needs_usual_run(&self) -> bool {
         // The run of a famous bug is there to be replayed with its fix.
-        let is_famous = self
-            .editor
-            .entry()
-            .is_some_and(|entry| entry.reference.is_some());
+        let is_famous = self.editor.entry().is_some_and(|it| it.reference.is_some());
         let is_done = || self.verdict().kind == "passed" || self.is_fixed() && !is_famous;
         self.is_manual()
             && (self.replays_earlier_stall() || self.program().uses_timers() && is_done())
@@ -325,12 +303,8 @@ impl Page {
 
     /// Seeks to a step. If it is not recorded yet, simulates until that step, a violation or step 10,000.
     fn seek_step(&mut self, steps: u64) {
-        self.seek_with(|run| {
-            run.seek_to(Position {
-                steps,
-                time: Millis(0),
-            })
-        });
+        let time = Millis(0);
+        self.seek_with(|run| run.seek_to(Position { steps, time }));
         let cursor = |page: &Self| page.run().cursor().steps;
         while cursor(self) < steps.min(10_000) {
             let before = cursor(self);

@@ -42,36 +42,29 @@ impl Page {
     ) -> Result<ExportFile, String> {
         let run = self.exported_run(true)?;
         let link = self.document_with(&self.run()).to_link();
-        let url = playground.zip(link).map(|(url, link)| {
-            format!(
-                "{}?code=link#{link}",
-                url.split(['?', '#']).next().unwrap_or_default()
-            )
-        });
+        let page = playground.and_then(|url| url.split(['?', '#']).next());
+        let url = page
+            .zip(link)
+            .map(|(page, link)| format!("{page}?code=link#{link}"));
         let options = Options {
             playground: url.as_deref(),
             view,
             width: None,
         };
         let passed = self.editor.before_edit.as_deref();
-        let file = self
-            .without_waiting(|| {
-                export(run.clone(), format, &options, passed, &|| {
-                    let mut so_far = self.run().clone();
-                    so_far.set_narration(run.narration().cloned());
-                    // A live run has no end, and the worker may have computed more of it than the user has seen.
-                    let is_live = so_far.scenario().setup.workload.is_some() && !so_far.is_fresh();
-                    scenario_file(if is_live { &so_far } else { &run })
-                })
-            })
-            .0;
+        let scenario = || {
+            let mut so_far = self.run().clone();
+            so_far.set_narration(run.narration().cloned());
+            // A live run has no end, and the worker may have computed more of it than the user has seen.
+            let is_live = so_far.scenario().setup.workload.is_some() && !so_far.is_fresh();
+            scenario_file(if is_live { &so_far } else { &run })
+        };
+        let (file, _) =
+            self.without_waiting(|| export(run.clone(), format, &options, passed, &scenario));
         let mut file = file.map_err(|why| why.cause)?;
         // Name the file after the program instead of the scenario.
-        file.name = file.name.replacen(
-            &stem(&run.scenario().id),
-            &self.editor.document.file_stem(),
-            1,
-        );
+        let name = self.editor.document.file_stem();
+        file.name = file.name.replacen(&stem(&run.scenario().id), &name, 1);
         Ok(file)
     }
 
@@ -84,8 +77,7 @@ impl Page {
         if run.events().is_empty() {
             return Err("nothing has happened yet: play the run first".into());
         }
-        self.without_waiting(|| Film::of_program(&run))
-            .0
-            .map_err(|why| why.to_string())
+        let (film, _) = self.without_waiting(|| Film::of_program(&run));
+        film.map_err(|why| why.to_string())
     }
 }

@@ -135,13 +135,11 @@ impl Runs for Page {
         let violates =
             violated_by(&self.run()).filter(|_| self.scenario().script == scenario.script);
         let (shown, processes) = (self.program(), &scenario.setup.processes);
-        let program = match self.scenario().setup.processes == *processes {
-            true => Ok(shown),
-            false => self
-                .editor
-                .runner
-                .remote
-                .load(shown.source(), Some(processes)),
+        let remote = &self.editor.runner.remote;
+        let program = if self.scenario().setup.processes == *processes {
+            Ok(shown)
+        } else {
+            remote.load(shown.source(), Some(processes))
         };
         program
             .and_then(|it| start_run(&it, Scenario::clone(&scenario), violates))
@@ -157,10 +155,8 @@ impl Runs for Page {
     }
 
     fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
-        Some((
-            run.cluster().observer().violations.first()?.property.name(),
-            None,
-        ))
+        let first = run.cluster().observer().violations.first()?;
+        Some((first.property.name(), None))
     }
 
     /// Returns the chosen value and the learned value. For a program, both are the first value that is learned.
@@ -292,24 +288,19 @@ impl Comparing for Page {
     }
 
     fn next_caption(&self, comparison: &Comparison, now: Millis) -> Option<Millis> {
-        let captions = comparison
-            .sides
-            .iter()
-            .flat_map(|it| self.captions_of(&it.name));
-        captions
-            .map(|it| Millis(it.at))
-            .filter(|it| *it > now)
-            .min()
+        let sides = comparison.sides.iter();
+        let captions = sides.flat_map(|side| self.captions_of(&side.name));
+        let times = captions.map(|caption| Millis(caption.at));
+        times.filter(|&at| at > now).min()
     }
 
     /// Compares the code with its last version that passed, on the counterexample if there is one.
     fn compare_any_rule(&mut self) {
-        match self
-            .unshown_counterexample()
-            .filter(|_| self.editor.before_edit.is_some())
-        {
-            Some(stage) => self.load_counterexample(stage, true),
-            None => self.compare_shown_run(),
+        match self.unshown_counterexample() {
+            Some(stage) if self.editor.before_edit.is_some() => {
+                self.load_counterexample(stage, true)
+            }
+            _ => self.compare_shown_run(),
         }
     }
 

@@ -190,9 +190,7 @@ async fn assign_origins(
     // Such notes call every difference an edit.
     let passed = passed.map(|(source, _)| (source.clone(), Difference::Edit));
     let fresh = explained(remote, run.clone(), passed.as_ref()).await;
-    let generated = fresh
-        .narration()
-        .map_or(&[][..], |narration| &narration.notes);
+    let generated = fresh.narration().map_or(&[][..], |it| &it.notes);
     for note in narration.notes.iter_mut().filter(|note| !note.has_origin()) {
         note.origin = origin_of(note, generated, catalog);
     }
@@ -219,27 +217,20 @@ async fn open_link(
     let link = Unplayed::of(link).map_err(invalid)?;
     // Merge the commands of all branches into one script, only to check that programs support them.
     let (mut whole, branches) = (link.scenario().clone(), link.branches());
-    whole.script.extend(
-        branches
-            .iter()
-            .flat_map(|it| &it.0)
-            .map(|(at, command)| (at.time, command.clone())),
-    );
+    for (at, command) in branches.iter().flat_map(|(commands, _)| commands) {
+        whole.script.push((at.time, command.clone()));
+    }
     check_supported(&whole).map_err(invalid)?;
     let program = load(remote, source, Some(&whole)).await?;
     let violates = violated_property(origin, link.scenario());
-    let start = retry(remote, || {
-        start_run(&program, link.scenario().clone(), violates)
-    })
-    .await?;
+    let start = || start_run(&program, link.scenario().clone(), violates);
+    let start = retry(remote, start).await?;
     // Replay each branch's commands first, so that the worker computes their steps. The link can then be played without
     // waiting.
     let mut work = 0;
     for (commands, end) in branches {
-        work += follow(remote, start.clone(), commands.into_iter().enumerate(), end)
-            .await
-            .0
-            .work();
+        let (run, _) = follow(remote, start.clone(), commands.into_iter().enumerate(), end).await;
+        work += run.work();
         if work > MAX_WORK {
             return Err(invalid(format!("it has more than {MAX_WORK} events")));
         }
@@ -289,10 +280,8 @@ async fn open_file(
     if continues && run.cluster().is_in_hand() && violated_by(&run).is_none() {
         scenario.script = completed_script(remote, run.clone()).await;
     }
-    anchor_notes(remote, &run, scenario, &|note| {
-        origin_of(note, &[], catalog)
-    })
-    .await
+    let origin = |note: &EventNote| origin_of(note, &[], catalog);
+    anchor_notes(remote, &run, scenario, &origin).await
 }
 
 /// Returns the script of a run in manual delivery, followed by the deliveries that playback would make.
@@ -345,11 +334,8 @@ async fn anchor_notes(
         ahead.seek(time);
         let mut anchored = ahead.note_here();
         anchored.text = scenario.filled_in(&note.text);
-        anchored.title = scenario
-            .filled_in(&note.title)
-            .chars()
-            .take(limits::TITLE)
-            .collect();
+        let title = scenario.filled_in(&note.title);
+        anchored.title = title.chars().take(limits::TITLE).collect();
         anchored.origin = origin(&anchored);
         narration.notes.push(anchored);
     }
@@ -364,24 +350,16 @@ async fn explained(remote: &Remote, mut run: Run, passed: Option<&Baseline>) -> 
         return run;
     }
     let mut whole = run.clone();
-    play_ahead(
-        remote,
-        &mut whole,
-        SCRIPT.max(run.scenario().script.len() as u64),
-    )
-    .await;
+    let steps = SCRIPT.max(run.scenario().script.len() as u64);
+    play_ahead(remote, &mut whole, steps).await;
     let is_violated = violation(&whole).is_some();
     let passed = passed.filter(|(source, _)| is_violated && source != program_of(&run).source());
     let earlier = match passed {
         Some((source, _)) => with_code(remote, &whole, source).await.ok(),
         None => None,
     };
-    run.set_narration(explain(
-        &whole,
-        earlier
-            .as_ref()
-            .zip(passed.map(|&(_, difference)| difference)),
-    ));
+    let difference = passed.map(|&(_, difference)| difference);
+    run.set_narration(explain(&whole, earlier.as_ref().zip(difference)));
     find_stops(remote, &mut run).await;
     run
 }
@@ -414,15 +392,10 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
             });
         // The new code may take more steps, so play to the branch's end time rather than its step count, unless the
         // branch has not started.
-        let end = Position {
-            steps: u64::MAX,
-            ..whole.end()
-        };
-        let end = if whole.end().steps == 0 {
-            whole.end()
-        } else {
-            end
-        };
+        let mut end = whole.end();
+        if end.steps > 0 {
+            end.steps = u64::MAX;
+        }
         branches.push(follow(remote, start.clone(), commands, end).await);
     }
     let carried = retry(remote, || run.carried_over(&start, &branches)).await;
@@ -519,8 +492,6 @@ pub(super) async fn play_both(
         play_ahead(remote, &mut run, 10 * SCRIPT).await;
         Ok::<_, ProgramError>(run)
     };
-    Ok(Box::new([
-        play(&sources[0]).await?,
-        play(&sources[1]).await?,
-    ]))
+    let [left, right] = &sources;
+    Ok(Box::new([play(left).await?, play(right).await?]))
 }

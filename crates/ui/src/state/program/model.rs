@@ -87,13 +87,9 @@ impl Editor {
 
     /// Returns the open exercise.
     pub fn exercise(&self) -> Option<&Entry> {
-        let Document {
-            id, kind, answers, ..
-        } = &*self.document;
-        let id = if *kind == Kind::Exercise {
-            id
-        } else {
-            answers.as_ref()?
+        let id = match self.document.kind {
+            Kind::Exercise => &self.document.id,
+            _ => self.document.answers.as_ref()?,
         };
         self.catalog.get(id).filter(|it| it.is_exercise())
     }

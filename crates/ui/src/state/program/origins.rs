@@ -16,10 +16,7 @@ pub(super) fn violated_property(
         Some(RunOrigin::Counterexample(property)) => Some(property),
         None => {
             let name = scenario.id.strip_prefix("violates-")?;
-            Property::ALL
-                .iter()
-                .copied()
-                .find(|property| property.name() == name)
+            Property::ALL.iter().copied().find(|it| it.name() == name)
         }
     }
 }

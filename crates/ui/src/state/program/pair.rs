@@ -42,10 +42,8 @@ pub fn aligned(sources: [&str; 2]) -> Vec<[Vec<&str>; 2]> {
 fn original(pair: &Entry) -> Option<Scenario> {
     let mut file = pair.scenario.clone()?;
     file["program"] = "".into();
-    ProgramFile::parse("", &file.to_string())
-        .ok()?
-        .written_scenario()
-        .cloned()
+    let file = ProgramFile::parse("", &file.to_string()).ok()?;
+    file.written_scenario().cloned()
 }
 
 /// Returns a run's scenario with the user's commands in its script. Commands that name a message are left out, because
@@ -96,25 +94,20 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
             // Toggle whether this server is isolated, and leave the other isolated servers as they are.
             let (alone, others): (Vec<_>, Vec<_>) =
                 ids.partition(|it| is_server(it) && is_alone(it) != (*it == process));
-            match alone.is_empty() {
-                true => Command::Heal { link: None },
-                false => Command::Partition {
-                    groups: alone
-                        .into_iter()
-                        .map(|it| vec![it])
-                        .chain([others])
-                        .collect(),
-                },
+            if alone.is_empty() {
+                return Some(Command::Heal { link: None });
             }
+            let groups = alone
+                .into_iter()
+                .map(|it| vec![it])
+                .chain([others])
+                .collect();
+            Command::Partition { groups }
         }
         PairAction::Send(process) => {
-            let sent = latest
-                .filter(|it| matches!(it, Command::Propose { .. }))
-                .count();
-            Command::Propose {
-                process,
-                value: format!("set x {}", sent + 1).into(),
-            }
+            let sent = latest.filter(|it| matches!(it, Command::Propose { .. }));
+            let value = format!("set x {}", sent.count() + 1).into();
+            Command::Propose { process, value }
         }
     })
 }
@@ -124,12 +117,8 @@ fn departure(scenario: &Scenario, original: &Scenario) -> Option<u64> {
     if scenario.setup != original.setup {
         return Some(0);
     }
-    let same = scenario
-        .script
-        .iter()
-        .zip(&original.script)
-        .take_while(|(a, b)| a == b)
-        .count();
+    let entries = scenario.script.iter().zip(&original.script);
+    let same = entries.take_while(|(a, b)| a == b).count();
     [scenario, original]
         .iter()
         .filter_map(|it| Some(it.script.get(same)?.0.0))
@@ -147,12 +136,8 @@ impl Page {
     /// Returns the captions of the side with this name that are still true. They end where the user has changed the
     /// script (`departure`).
     pub fn captions_of(&self, name: &str) -> &[Caption] {
-        let is_named = |id: &str| {
-            self.editor
-                .catalog
-                .get(id)
-                .is_some_and(|it| it.title == name)
-        };
+        let catalog = &self.editor.catalog;
+        let is_named = |id: &str| catalog.get(id).is_some_and(|it| it.title == name);
         let side = self
             .shown_pair()
             .and_then(|it| it.sides.iter().find(|it| is_named(&it.example)));
@@ -187,21 +172,16 @@ impl Page {
         {
             add(&mut scenario, now, command);
         }
-        let other = editor
-            .catalog
-            .get(&pair.sides[0].example)
-            .map_or("", |it| &it.source);
+        let other = editor.catalog.get(&pair.sides[0].example);
+        let other = other.map_or("", |it| &it.source);
         let sources = [other.into(), program_of(&run).source().clone()];
         let remote = editor.runner.remote.clone();
         self.user_actions += u32::from(!matches!(action, PairAction::Show));
         self.editor.departure = departure(&scenario, &original);
         self.editor.next_pair = Some(scenario.clone().into());
         self.run_urgently(Box::pin(async move {
-            Some(Loaded::Paired(
-                loading::play_both(&remote, &scenario, sources).await,
-                now,
-                plays,
-            ))
+            let runs = loading::play_both(&remote, &scenario, sources).await;
+            Some(Loaded::Paired(runs, now, plays))
         }));
     }
 
@@ -215,13 +195,12 @@ impl Page {
         let mut examples = pair.sides.iter().filter_map(|it| catalog.get(&it.example));
         let mut own = runs[1].clone();
         let side = |run: Run| {
-            let name = examples
-                .next()
-                .map(|it| match **program_of(&run).source() == it.source {
-                    true => it.title.clone(),
-                    false => format!("{}, edited", it.title),
-                });
-            Side::new(run, name.unwrap_or_default(), String::new())
+            let name = match examples.next() {
+                Some(it) if **program_of(&run).source() == it.source => it.title.clone(),
+                Some(it) => format!("{}, edited", it.title),
+                None => String::new(),
+            };
+            Side::new(run, name, String::new())
         };
         let mut comparison = Comparison::new(self.without_waiting(|| runs.map(side)).0);
         // Two programs differ from their first step on, so do not mark where the runs diverge.

@@ -159,38 +159,26 @@ impl<'de> Deserialize<'de> for Counterexample {
 
 impl Counterexample {
     fn script(&self) -> impl Iterator<Item = &(Millis, Command)> {
-        self.0
-            .written_scenario()
-            .into_iter()
-            .flat_map(|scenario| &scenario.script)
+        let scenario = self.0.written_scenario();
+        scenario.into_iter().flat_map(|scenario| &scenario.script)
     }
 
     /// Returns the name of the process to which the first such command applies.
     pub fn first_target(&self, is_wanted: fn(&Command) -> bool) -> Option<&str> {
         let (_, command) = self.script().find(|(_, command)| is_wanted(command))?;
-        Some(
-            &self
-                .0
-                .written_scenario()?
-                .setup
-                .spec(command.process()?)
-                .name,
-        )
+        let setup = &self.0.written_scenario()?.setup;
+        Some(&setup.spec(command.process()?).name)
     }
 
     /// Returns whether a command applies to this process, or delivers a message to it.
     pub fn involves(&self, name: &str) -> bool {
-        let mut targets = self
-            .script()
-            .filter_map(|(_, command)| match command.message() {
-                Some(Selector::Nth(message)) => Some(message.to),
-                _ => command.process(),
-            });
-        let process = self
-            .0
-            .written_scenario()
-            .and_then(|scenario| scenario.setup.id_of(name));
-        targets.any(|target| Some(target) == process)
+        let target = |command: &Command| match command.message() {
+            Some(Selector::Nth(message)) => Some(message.to),
+            _ => command.process(),
+        };
+        let scenario = self.0.written_scenario();
+        let process = scenario.and_then(|scenario| scenario.setup.id_of(name));
+        process.is_some() && self.script().any(|(_, command)| target(command) == process)
     }
 
     /// Returns the time after this many steps. A search counts neither a duplication nor the crash before a restart.

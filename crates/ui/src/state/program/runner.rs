@@ -44,16 +44,13 @@ impl Page {
         }
         // An Undo or Redo that is still waiting must not apply to what is typed after it.
         if let Action::Code(CodeAction::Edited(_, None)) = action {
-            let is_rewind = |action: &Action| {
-                matches!(
-                    action,
+            let mut actions = runner.actions.borrow_mut();
+            actions.retain(|it| {
+                !matches!(
+                    it,
                     Action::History(HistoryAction::Undo | HistoryAction::Redo)
                 )
-            };
-            runner
-                .actions
-                .borrow_mut()
-                .retain(|action| !is_rewind(action));
+            });
         }
         let is_next = runner.actions.borrow().iter().all(Action::is_by_clock);
         match action {
@@ -139,9 +136,8 @@ impl Page {
         let (run, recorded) = (page.run().clone(), session.run().end().steps);
         let gain = run.end().steps.saturating_sub(recorded);
         if gain >= PREFETCH_AFTER_STEPS && !action.is_by_clock() {
-            runner
-                .urgent
-                .replace(Some(Box::pin(play_on(runner.remote.clone(), run, gain))));
+            let task = play_on(runner.remote.clone(), run, gain);
+            runner.urgent.replace(Some(Box::pin(task)));
         }
         *self.session.borrow_mut() = session;
         clock.into_iter().for_each(|(cell, value)| cell.set(value));

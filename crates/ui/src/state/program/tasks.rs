@@ -48,9 +48,8 @@ impl Page {
             let (run, cursor) = (self.intended_run(), self.run().cursor());
 
             let task = async move {
-                Some(Loaded::CarriedOver(
-                    loading::carry_over(&remote, run, cursor, &source, passed.as_ref()).await,
-                ))
+                let run = loading::carry_over(&remote, run, cursor, &source, passed.as_ref()).await;
+                Some(Loaded::CarriedOver(run))
             };
             runner.urgent.replace(Some(Box::pin(task)));
             return true;
@@ -66,10 +65,8 @@ impl Page {
         let catalog = self.editor.catalog.clone();
         let stored = Stored::of(document.runs.get(index).unwrap_or(&Value::Null));
         let task = async move {
-            Some(Loaded::Opened(
-                index,
-                loading::open(&remote, stored, &source, passed.as_ref(), &catalog).await,
-            ))
+            let opened = loading::open(&remote, stored, &source, passed.as_ref(), &catalog).await;
+            Some(Loaded::Opened(index, opened))
         };
         slot.replace(Some(Box::pin(task)));
         true
@@ -114,30 +111,24 @@ impl Page {
             .rev()
             .find_map(clients_of);
         self.run_urgently(Box::pin(async move {
-            Some(Loaded::Scenario(
-                loading::open_default_of(&remote, &program, clients.unwrap_or_default()).await,
-                false,
-            ))
+            let run =
+                loading::open_default_of(&remote, &program, clients.unwrap_or_default()).await;
+            Some(Loaded::Scenario(run, false))
         }));
     }
 
     /// Compares the shown run under the current code and under the last code that passed.
     pub(super) fn compare_shown_run(&mut self) {
-        let Some(passed) = self
-            .editor
-            .before_edit
-            .clone()
-            .filter(|_| self.is_current())
-        else {
+        let passed = self.editor.before_edit.clone();
+        let Some(passed) = passed.filter(|_| self.is_current()) else {
             return self.explain(
                 "Compare needs code that has changed since it passed, or a second branch",
             );
         };
         let (remote, run) = (self.editor.runner.remote.clone(), self.run().clone());
         self.run_urgently(Box::pin(async move {
-            Some(Loaded::Compared(
-                loading::compare(&remote, run, &passed).await,
-            ))
+            let runs = loading::compare(&remote, run, &passed).await;
+            Some(Loaded::Compared(runs))
         }));
     }
 
@@ -166,9 +157,7 @@ impl Page {
                     Difference::Edit => ["Before the edit", "After the edit"],
                     Difference::Bug => ["Without the bug", "With the bug"],
                 };
-                let sides = self
-                    .without_waiting(|| [side(earlier, before), side(now, after)])
-                    .0;
+                let (sides, _) = self.without_waiting(|| [side(earlier, before), side(now, after)]);
                 let comparison = Comparison::new(sides);
                 let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
                 self.show_comparison(comparison, at);
@@ -214,15 +203,9 @@ impl Page {
     /// the old run stays in the session.
     fn on_carried_over(&mut self, run: Run) {
         // Generated notes are written again, which changes the indices of the others.
-        let edited = self
-            .notes
-            .selected
-            .and_then(|index| self.narration()?.notes.get(index).cloned());
-        self.notes.selected = edited.and_then(|edited| {
-            run.narration()?
-                .notes
-                .iter()
-                .position(|note| *note == edited)
+        self.notes.selected = self.notes.selected.and_then(|index| {
+            let edited = self.narration()?.notes.get(index)?.clone();
+            run.narration()?.notes.iter().position(|it| *it == edited)
         });
         let whole = self.intended_run();
         // If the run still has the same processes, a process that was selected right after typing stays selected.
@@ -232,12 +215,8 @@ impl Page {
         if run.id() == whole.id() {
             // If the edit made some commands or notes impossible, remember the whole run for the next edit.
             let length = |it: &Run| {
-                let notes = it
-                    .narration()
-                    .iter()
-                    .flat_map(|it| &it.notes)
-                    .filter(|note| !note.origin.is_generated())
-                    .count();
+                let notes = it.narration().into_iter().flat_map(|it| &it.notes);
+                let notes = notes.filter(|note| !note.origin.is_generated()).count();
                 it.scenario().commands().count() + it.commands().count() + notes
             };
             let is_abridged =

@@ -50,12 +50,10 @@ pub fn sentence(clause: &str) -> String {
     if let Some(first) = sentence.get_mut(..1).filter(|_| is_word) {
         first.make_ascii_uppercase();
     }
+    if !clause.is_empty() && !clause.ends_with(['.', '?', '!']) {
+        sentence.push('.');
+    }
     sentence
-        + if clause.is_empty() || clause.ends_with(['.', '?', '!']) {
-            ""
-        } else {
-            "."
-        }
 }
 
 /// Formats a count with thousands separators, followed by its noun.
@@ -82,34 +80,22 @@ fn label(options: &Options) -> String {
         None => "progress".into(),
         Some(count) => plural(count.into(), "acceptor"),
     };
-    what + if bounds.crashes > Some(0) {
-        " + crash"
-    } else {
-        ""
-    }
+    let has_crash = bounds.crashes > Some(0);
+    what + if has_crash { " + crash" } else { "" }
 }
 
 /// Describes what a stage has covered.
 fn coverage(stage: &Stage) -> String {
-    match &stage.report {
-        Some(report) if report.outcome == Outcome::Holds => {
-            let covered =
-                Vec::from_iter(report.about.covered.iter().map(|clause| sentence(clause)));
-            format!(
-                "{}. {}",
-                plural(report.distinct, "state"),
-                covered.join(" ")
-            )
-        }
-        Some(report) => format!(
-            "Tried {}.",
-            report
-                .tests
-                .as_ref()
-                .map_or(&report.says, |tests| &tests.says)
-        ),
-        None => String::new(),
+    let Some(report) = &stage.report else {
+        return String::new();
+    };
+    if report.outcome != Outcome::Holds {
+        let says = report.tests.as_ref().map_or(&report.says, |it| &it.says);
+        return format!("Tried {says}.");
     }
+    let covered = Vec::from_iter(report.about.covered.iter().map(|clause| sentence(clause)));
+    let states = plural(report.distinct, "state");
+    format!("{states}. {}", covered.join(" "))
 }
 
 /// Returns sentences about what a stage's random runs have not reached or could not check.
@@ -151,27 +137,26 @@ impl Verdict {
         let is_still_testing = checks.stages.get(checks.graded).is_some_and(is_pending);
         let stages = &checks.stages[..checks.stages.len() - usize::from(is_still_testing)];
         let Some((index, stage)) = stages.iter().enumerate().find(|(_, it)| !it.passes()) else {
-            return match stages[0]
+            let last = &stages[stages.len() - 1];
+            let Some(report) = stages[0]
                 .report
                 .as_ref()
                 .filter(|_| !checks.is_only_tested())
-            {
-                None => Self::tested(checks, &stages[stages.len() - 1], is_still_testing),
-                Some(report) => {
-                    let scope = &report.about.scope;
-                    let crash = if report.about.crashes > 0 {
-                        "one crash"
-                    } else {
-                        "no crash"
-                    };
-                    let text = format!(
-                        "with {scope}, up to 3 proposals and {crash}. Neither do random runs with more proposals."
-                    );
-                    Self {
-                        remark: gaps(&stages[stages.len() - 1]).join(" "),
-                        ..Self::new("holds", "No schedule breaks it", text)
-                    }
-                }
+            else {
+                return Self::tested(checks, last, is_still_testing);
+            };
+            let scope = &report.about.scope;
+            let crash = if report.about.crashes > 0 {
+                "one crash"
+            } else {
+                "no crash"
+            };
+            let text = format!(
+                "with {scope}, up to 3 proposals and {crash}. Neither do random runs with more proposals."
+            );
+            return Self {
+                remark: gaps(last).join(" "),
+                ..Self::new("holds", "No schedule breaks it", text)
             };
         };
         if let Some(early) = Self::without_faults(stage, program) {
@@ -180,23 +165,18 @@ impl Verdict {
                 ..early
             };
         }
+        let checking = |text: &str| Self::new("checking", "", text);
         match (&stage.report, stage.violation().or(stage.progress.found)) {
             (None, Some(property)) => Self::new(
                 "violated",
                 headline(property, program),
                 "Looking for a short run that shows it…",
             ),
-            (None, None) if stage.progress.distinct > 1_000_000 => Self::new(
-                "checking",
-                "",
+            (None, None) if stage.progress.distinct > 1_000_000 => checking(
                 "Checking… A search this large can take minutes, and may end without a verdict.",
             ),
-            (None, None) if checks.graded == 1 => Self::new("checking", "", "Checking…"),
-            (None, None) => Self::new(
-                "checking",
-                "",
-                format!("Checking… ({} of {})", index + 1, checks.graded),
-            ),
+            (None, None) if checks.graded == 1 => checking("Checking…"),
+            (None, None) => checking(&format!("Checking… ({} of {})", index + 1, checks.graded)),
             (Some(report), Some(property)) => Self {
                 counterexample: Some(index),
                 ..Self::violation(stage, report, property, program, is_exercise)
@@ -207,22 +187,14 @@ impl Verdict {
 
     /// Returns the verdict for a stage that has neither passed nor found a violation.
     fn incomplete(stage: &Stage, report: &Report) -> Self {
-        let why = report
-            .vacuous
-            .as_deref()
-            .or_else(|| report.tests.as_ref()?.vacuous.as_deref());
-        let needs_proposer = report.about.proposers == Some(1) && report.vacuous.is_some();
-        let advice = if needs_proposer {
-            " Add a proposer."
-        } else {
-            ""
-        };
+        let of_tests = || report.tests.as_ref()?.vacuous.as_deref();
+        let why = report.vacuous.as_deref().or_else(of_tests);
+        let mut text = format!("{}.", why.unwrap_or("the check was stopped"));
+        if report.about.proposers == Some(1) && report.vacuous.is_some() {
+            text += " Add a proposer.";
+        }
         let headline = format!("No verdict for {}:", label(&stage.options));
-        Self::new(
-            "incomplete",
-            &headline,
-            format!("{}.{advice}", why.unwrap_or("the check was stopped")),
-        )
+        Self::new("incomplete", &headline, text)
     }
 
     /// Returns the verdict for code that has passed, but only in random runs. `is_still_testing` says that more are running.
@@ -239,13 +211,10 @@ impl Verdict {
             .map(|report| format!("Those runs have {}.", report.about.scope));
         let warning = (!is_still_testing).then(|| "A rare bug can still hide.".into());
         let remark = Vec::from_iter(sizes.chain(gaps(last)).chain(warning)).join(" ");
+        let text = format!("{why} {}", coverage(last));
         Self {
             remark,
-            ..Self::new(
-                "tested",
-                headline,
-                format!("{why} {}", coverage(last)).trim_start(),
-            )
+            ..Self::new("tested", headline, text.trim_start())
         }
     }
 
@@ -336,11 +305,8 @@ impl Page {
         {
             return Verdict::new("none", "", format!("Add {role} to start the check."));
         }
-        if let Some(problem) = editor
-            .problem
-            .clone()
-            .or_else(|| editor.checks.as_ref()?.problem.clone())
-        {
+        let of_checks = || editor.checks.as_ref()?.problem.clone();
+        if let Some(problem) = editor.problem.clone().or_else(of_checks) {
             return Verdict {
                 line: problem.line,
                 example: self
@@ -350,12 +316,10 @@ impl Page {
             };
         }
         // The violation in which the shown run ends, if any.
-        let shown_violation = self
-            .is_current()
-            .then(|| self.forecast().violation.clone())
-            .flatten();
-        let mut shown_violation =
-            shown_violation.map(|it| format!("{}.", it.trim_start_matches("✗ ")));
+        let found = self.is_current().then(|| self.forecast().violation.clone());
+        let mut shown_violation = found
+            .flatten()
+            .map(|it| format!("{}.", it.trim_start_matches("✗ ")));
         let Some(checks) = &editor.checks else {
             let idle = match self.embed {
                 Some(_) => "Edit the code, or press Check to look for a run that breaks it.",
@@ -405,11 +369,9 @@ impl Page {
     /// Returns the verdict from the checks alone, without regard to the shown run.
     fn verdict_of_checks(&self, checks: &Checks) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
-        let is_silent = checks.stages[0].passes()
-            && checks.stages[0]
-                .report
-                .as_ref()
-                .is_some_and(|report| report.about.decides == Some(false));
+        let first = &checks.stages[0];
+        let decides = first.report.as_ref().and_then(|it| it.about.decides);
+        let is_silent = first.passes() && decides == Some(false);
         let mut verdict = match exercise {
             Some(_) if is_silent => Verdict::new(
                 "incomplete",
@@ -429,10 +391,8 @@ impl Page {
             _ => Verdict::of(checks, &self.program(), exercise.is_some()),
         };
         if editor.has_famous_bug() && verdict.counterexample.is_some() {
-            (verdict.text, verdict.remark) = (
-                "The search has found this bug by itself, in a run of its own.".into(),
-                String::new(),
-            );
+            verdict.text = "The search has found this bug by itself, in a run of its own.".into();
+            verdict.remark.clear();
             verdict.is_aside = true;
         }
         verdict

@@ -42,12 +42,8 @@ fn diagnose(
             } else {
                 "A proposer retries alone and never succeeds."
             };
-            format!(
-                "{stall} {}",
-                report.diagnosis.as_deref().unwrap_or_default()
-            )
-            .trim_end()
-            .into()
+            let diagnosis = report.diagnosis.as_deref().unwrap_or_default();
+            format!("{stall} {diagnosis}").trim_end().into()
         }
         (Property::Agreement, _) if bounds.agreement == AgreementIn::OneMajority => {
             headline = "A value can be learned without a majority of its own.";
@@ -87,56 +83,45 @@ impl Verdict {
         let shown = stage.shown_report().unwrap_or(report);
         let (bounds, found) = (&stage.options.bounds, shown.counterexample.as_ref());
         let (headline, mut cause) = diagnose(stage, shown, property, program);
-        if let Some(process) = found
-            .and_then(|found| {
-                found.first_target(|command| matches!(command, Command::Restart { .. }))
-            })
-            .filter(|_| property != Property::Progress)
+        let is_restart = |command: &Command| matches!(command, Command::Restart { .. });
+        if property != Property::Progress
+            && let Some(process) = found.and_then(|found| found.first_target(is_restart))
         {
             cause += &format!(
                 " Before that, {process} restarts: the file runs again, and only `disk` can survive."
             );
-            cause += if is_exercise || program.uses_disk() {
-                ""
-            } else {
-                " The example “Paxos on disk” shows what Paxos must store."
-            };
+            if !is_exercise && !program.uses_disk() {
+                cause += " The example “Paxos on disk” shows what Paxos must store.";
+            }
         }
-        let size = [(bounds.acceptors, "acceptors"), (bounds.servers, "servers")];
+        let mut remarks = Vec::new();
+        for (count, what) in [(bounds.acceptors, "acceptors"), (bounds.servers, "servers")] {
+            remarks.extend(count.map(|count| format!("This run has {count} {what}.")));
+        }
         // Mention an added learner only if the counterexample involves it.
-        let added = stage
-            .added_learner
-            .as_ref()
-            .filter(|name| found.is_some_and(|found| found.involves(name)));
-        let who = if stage.options.is_test {
-            "The random runs have"
-        } else {
-            "Your learner keeps its first value, so the check"
-        };
-        let remarks = size
-            .into_iter()
-            .filter_map(|(count, what)| Some(format!("This run has {} {what}.", count?)))
-            .chain(added.map(|name| format!("{who} added a second learner, {name}.")))
-            .chain(
-                stage
-                    .options
-                    .varies_size
-                    .then(|| format!("This run has {}.", report.about.scope)),
-            )
-            .chain(
-                stage
-                    .without_faults
-                    .iter()
-                    .filter(|_| !property.is_liveness())
-                    .filter_map(|early| {
-                        Some(format!(
-                            "Another run, without any faults, gets stuck. {}",
-                            early.diagnosis.as_ref()?
-                        ))
-                    }),
-            );
+        if let Some(name) = &stage.added_learner
+            && found.is_some_and(|found| found.involves(name))
+        {
+            let who = if stage.options.is_test {
+                "The random runs have"
+            } else {
+                "Your learner keeps its first value, so the check"
+            };
+            remarks.push(format!("{who} added a second learner, {name}."));
+        }
+        if stage.options.varies_size {
+            remarks.push(format!("This run has {}.", report.about.scope));
+        }
+        if !property.is_liveness()
+            && let Some(early) = &stage.without_faults
+            && let Some(why) = &early.diagnosis
+        {
+            remarks.push(format!(
+                "Another run, without any faults, gets stuck. {why}"
+            ));
+        }
         Self {
-            remark: Vec::from_iter(remarks).join(" "),
+            remark: remarks.join(" "),
             ..Self::new("violated", headline, cause)
         }
     }
