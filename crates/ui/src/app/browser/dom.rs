@@ -3,7 +3,7 @@
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{JsString, Object, Reflect};
 use wasm_bindgen::prelude::*;
-use web_sys::{Document, DomRect, Element, Event, EventTarget, HtmlElement, InputEvent};
+use web_sys::{Document, DomRect, Element, Event, EventTarget, HtmlElement, InputEvent, Window};
 use yew::{Callback, UseStateHandle};
 
 /// The widest window in which `style.css` has no side column, in pixels.
@@ -52,14 +52,11 @@ pub fn is_framed() -> bool {
 /// Returns the width and height of the window, in CSS pixels.
 pub fn window_size() -> (f64, f64) {
     let window = web_sys::window();
-    let size = |of: fn(&web_sys::Window) -> Result<JsValue, JsValue>| {
+    let size = |of: fn(&Window) -> Result<JsValue, JsValue>| {
         let size = window.as_ref().and_then(|window| of(window).ok());
         size.and_then(|size| size.as_f64()).unwrap_or_default()
     };
-    (
-        size(web_sys::Window::inner_width),
-        size(web_sys::Window::inner_height),
-    )
+    (size(Window::inner_width), size(Window::inner_height))
 }
 
 /// Returns whether the user prefers reduced motion.
@@ -76,9 +73,8 @@ pub fn prefers_reduced_motion() -> bool {
 /// forbids a `style` attribute in the markup.
 pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
     for (name, length) in lengths {
-        let _ = node
-            .style()
-            .set_property(name, &format!("{}px", crate::view::geometry::px(*length)));
+        let length = format!("{}px", crate::view::geometry::px(*length));
+        let _ = node.style().set_property(name, &length);
     }
 }
 
@@ -103,9 +99,8 @@ pub fn has_focus() -> bool {
     document().is_some_and(|document| {
         // If nothing has the focus, the active element is the body.
         let body = document.body().map(Into::into);
-        document
-            .active_element()
-            .is_some_and(|active| Some(active) != body)
+        let active = document.active_element();
+        active.is_some() && active != body
     })
 }
 
@@ -183,13 +178,11 @@ pub fn store_typed(text: &UseStateHandle<String>) -> Callback<InputEvent> {
 pub fn lowercase(text: &str) -> String {
     // Handle the common case in Rust: text with only ASCII and typographic punctuation needs no tables, and no call
     // into JavaScript.
-    match text
-        .chars()
-        .all(|c| c.is_ascii() || matches!(c, '\u{2000}'..='\u{206f}'))
-    {
-        true => text.to_ascii_lowercase(),
-        false => js_sys::JsString::from(text).to_lower_case().into(),
+    let is_plain = |c: char| c.is_ascii() || matches!(c, '\u{2000}'..='\u{206f}');
+    if text.chars().all(is_plain) {
+        return text.to_ascii_lowercase();
     }
+    JsString::from(text).to_lower_case().into()
 }
 
 /// Scrolls just far enough to show an element.
@@ -217,10 +210,5 @@ pub fn parameters() -> Vec<(String, String)> {
     let parameters = web_sys::UrlSearchParams::new_with_str(&search.unwrap_or_default());
     let pairs = parameters.ok().and_then(|all| js_sys::try_iter(&all).ok()?);
     let read = |pair: JsValue| Some((text(&pair, "0")?, text(&pair, "1")?));
-    pairs
-        .into_iter()
-        .flatten()
-        .flatten()
-        .filter_map(read)
-        .collect()
+    pairs.map_or_default(|pairs| pairs.flatten().filter_map(read).collect())
 }

@@ -51,16 +51,10 @@ impl Trail {
         for place in places.flatten().filter(|place| place.is_connected()) {
             // Prefer the Play button. If the whole screen was replaced, its first focusable element would be a link
             // that leads away from it.
-            let inside = || {
-                [PLAY, FOCUSABLE]
-                    .iter()
-                    .find_map(|it| place.query_selector(it).ok()?)
-            };
-            let itself = place.matches(FOCUSABLE).unwrap_or_default();
-            let found = if itself {
-                Some(place.clone())
-            } else {
-                inside()
+            let inside = |selector| place.query_selector(selector).ok()?;
+            let found = match place.matches(FOCUSABLE) {
+                Ok(true) => Some(place.clone()),
+                _ => inside(PLAY).or_else(|| inside(FOCUSABLE)),
             };
             // SVG elements have `focus` too, so the cast is safe.
             let focused = found.map(|found| found.unchecked_ref::<HtmlElement>().focus());

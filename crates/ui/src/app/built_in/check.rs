@@ -156,19 +156,14 @@ fn use_search(
             if let Status::Ended(outcome) = &now
                 && let Some(says) = outcome.proof()
             {
-                dispatch.dispatch(Action::Challenge(ChallengeAction::Proved(
-                    outcome.setup.clone().into(),
-                    says,
-                )));
+                let proved = ChallengeAction::Proved(outcome.setup.clone().into(), says);
+                dispatch.dispatch(Action::Challenge(proved));
             }
             let ended = !matches!(now, Status::Running(_));
             search.set(now);
             if ended && let Some(running) = running.upgrade() {
                 // Defer the drop, because the worker owns the closure that is running now.
-                gloo_timers::callback::Timeout::new(0, move || {
-                    running.replace(None);
-                })
-                .forget();
+                gloo_timers::callback::Timeout::new(0, move || drop(running.take())).forget();
             }
         })
     };

@@ -110,11 +110,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     let now = Millis(page.time.instant.get() as u64);
     let events = run.events();
     // The run's events are only needed to find when a value was chosen, so skip them if no value is chosen.
-    let seen = if cluster.chosen().is_some() {
-        events.len()
-    } else {
-        0
-    };
+    let seen = cluster.chosen().map_or(0, |_| events.len());
     let state = Snapshot::at(now, scenario, cluster, events.range(0..seen).iter());
     let learned_by = |process: &ProcessState| process.learner.as_ref()?.learned.clone();
     let learned = state.processes.iter().find_map(learned_by);

@@ -126,10 +126,8 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     let run = shown.run.borrow();
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let layout = Layout::of(scenario, cluster, size, Extent::Processes, View::default());
-    let (moment, placement) = (
-        Moment::new(&scenario.setup, cluster, layout.frame),
-        layout.placement(&[]),
-    );
+    let moment = Moment::new(&scenario.setup, cluster, layout.frame);
+    let placement = layout.placement(&[]);
     let focus = Focus {
         inspected: shown.selected.get(),
         ..Focus::default()
@@ -152,13 +150,8 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
         is_still,
         ..Motion::default()
     };
-    let layers = use_layers(
-        &scene,
-        placement,
-        &shown.painter,
-        motion,
-        selection(shown, &render),
-    );
+    let listeners = selection(shown, &render);
+    let layers = use_layers(&scene, placement, &shown.painter, motion, listeners);
     let mut events = run.events().iter().rev();
     let latest = events.find(|it| !matches!(it.fact, Fact::Sent(_) | Fact::Delivered(_)));
     let caption = latest.map_or(scenario.shown_title(), |it| {
@@ -187,9 +180,8 @@ fn selection<P: Described + 'static>(
         let id = name.and_then(|name| shown.run.borrow().scenario().setup.id_of(&name));
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
         event.prevent_default();
-        shown
-            .selected
-            .set(id.filter(|_| key.is_none_or(|key| key != "Escape")));
+        let deselects = key.is_some_and(|key| key == "Escape");
+        shown.selected.set(if deselects { None } else { id });
         render.force_update();
     });
     let pressed = select.clone();
@@ -240,10 +232,8 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
         }
     });
     let run = shown.run.borrow();
-    let actions = shown
-        .selected
-        .get()
-        .map(|id| P::actions(&run.scenario().setup, run.cluster(), id));
+    let selected = shown.selected.get();
+    let actions = selected.map(|id| P::actions(&run.scenario().setup, run.cluster(), id));
     let action = |(label, command): (String, Command)| {
         let apply = move |shown: &Shown<P>| {
             let was_playing = shown.is_playing.get();

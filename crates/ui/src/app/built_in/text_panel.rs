@@ -97,19 +97,12 @@ const REFERENCE: [(&str, &str); 21] = [
 pub fn TextPanel(PageProps { page, dispatch }: &PageProps) -> Html {
     let source = page.source();
     // The forecast changes exactly when the course of the run does. Notes are not part of that.
+    let course = (ByAddress(page.forecast()), ByScenario(page.scenario()));
     let written = use_memo(
-        (
-            ByAddress(page.forecast()),
-            ByScenario(page.scenario()),
-            page.narration(),
-            source.is_some(),
-        ),
-        |(.., is_typed)| {
-            if *is_typed {
-                Ok(String::new())
-            } else {
-                page.as_text()
-            }
+        (course, page.narration(), source.is_some()),
+        |_| match source {
+            Some(_) => Ok(String::new()),
+            None => page.as_text(),
         },
     );
     let text: Arc<str> = source
@@ -182,10 +175,8 @@ fn editor(
     let (typing, moving, page) = (dispatch.clone(), dispatch.clone(), page.clone());
     let oninput = Callback::from(move |event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
-        typing.dispatch(Action::Open(OpenAction::Edited(
-            field.value(),
-            caret_line(&field),
-        )));
+        let edited = OpenAction::Edited(field.value(), caret_line(&field));
+        typing.dispatch(Action::Open(edited));
     });
     let follow_caret = Callback::from(move |event: Event| {
         if let Some(jump) = page.jump_to_line(caret_line(&event.target_unchecked_into())) {
@@ -194,10 +185,8 @@ fn editor(
     });
     let by_keys = follow_caret.clone();
     let onkeyup = move |event: KeyboardEvent| {
-        if ["Arrow", "Page", "Home", "End"]
-            .iter()
-            .any(|name| event.key().starts_with(name))
-        {
+        let moves = ["Arrow", "Page", "Home", "End"];
+        if moves.iter().any(|name| event.key().starts_with(name)) {
             by_keys.emit(event.into())
         }
     };
@@ -238,20 +227,15 @@ fn way_back(typed: &str, dispatch: &Dispatch) -> Html {
 
 fn caret_line(field: &HtmlTextAreaElement) -> usize {
     let caret = field.selection_start().ok().flatten().unwrap_or_default() as usize;
-    1 + field
-        .value()
-        .encode_utf16()
-        .take(caret)
-        .filter(|&unit| unit == u16::from(b'\n'))
-        .count()
+    let text = field.value();
+    let before = text.encode_utf16().take(caret);
+    1 + before.filter(|&unit| unit == u16::from(b'\n')).count()
 }
 
 /// Scrolls only the text, so that the stage stays in view.
 fn reveal_playing_line() -> Option<()> {
-    let (lines, line): (HtmlElement, HtmlElement) = (
-        find(".script-lines:not(:focus-within)")?,
-        find(".script .playing")?,
-    );
+    let lines: HtmlElement = find(".script-lines:not(:focus-within)")?;
+    let line: HtmlElement = find(".script .playing")?;
     // Scroll by whole rows, so that the top one is not cut.
     let row = line.offset_height().max(1);
     lines.set_scroll_top(line.offset_top() - (lines.client_height() - row) / 2 / row * row);
@@ -261,11 +245,8 @@ fn reveal_playing_line() -> Option<()> {
 fn markdown(text: &str) -> String {
     let page = here();
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let lines = Vec::from_iter(
-        text.trim()
-            .lines()
-            .filter(|line| !is_wrapper(line.trim_start())),
-    );
+    let lines = text.trim().lines();
+    let lines = Vec::from_iter(lines.filter(|line| !is_wrapper(line.trim_start())));
     format!(
         "```paxos\n{}\n```\n\n<script defer src=\"{folder}/markdown.js\"></script>\n",
         lines.join("\n").trim()

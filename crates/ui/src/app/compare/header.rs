@@ -59,11 +59,8 @@ fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatc
         });
         return html! { <Choice label={t!("Rule")} value={rule.name()} {options} {onchoose} /> };
     }
-    let [left, right] = side_by_side
-        .comparison
-        .sides
-        .each_ref()
-        .map(|side| shown_branch(&side.run));
+    let sides = side_by_side.comparison.sides.each_ref();
+    let [left, right] = sides.map(|side| shown_branch(&side.run));
     // Two versions of a user's program share one branch, so there is no other branch to offer.
     if Page::compares_versions(&side_by_side.comparison) {
         return Html::default();

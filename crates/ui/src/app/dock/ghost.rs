@@ -33,10 +33,8 @@ pub fn ghost(page: &Page, roles: Roles, size: Frame) -> Option<Ghost> {
     if fresh.is_none() {
         let spec = scenario.setup.spec(id).clone();
         scenario.remove(id);
-        id = scenario
-            .setup
-            .ids()
-            .find(|&other| scenario.setup.spec(other).roles == roles)?;
+        let mut ids = scenario.setup.ids();
+        id = ids.find(|&other| scenario.setup.spec(other).roles == roles)?;
         scenario.setup.processes[usize::from(id.0)] = spec;
     }
     let cluster = fresh.as_ref().unwrap_or(run.cluster());

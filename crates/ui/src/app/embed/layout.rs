@@ -91,11 +91,7 @@ pub fn embedded(
 /// stop applying once the reader has changed the run.
 fn notes_apply(page: &Page) -> bool {
     let run = &*page.run();
-    let has_notes = run
-        .scenario()
-        .notes
-        .iter()
-        .any(|note| !note.text.is_empty());
+    let has_notes = run.scenario().notes.iter().any(|it| !it.text.is_empty());
     if run.narration().is_some() {
         return page.shows_notes();
     }

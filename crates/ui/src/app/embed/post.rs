@@ -190,10 +190,9 @@ impl Host {
         let host = self.clone();
         // The content can grow without a rendering, as when a diagram has loaded.
         let resized = Closure::<dyn Fn()>::new(move || host.send_height()).into_js_value();
-        if let (Ok(observer), Some(content)) = (
-            ResizeObserver::new(resized.unchecked_ref()),
-            find("#playground"),
-        ) {
+        if let Ok(observer) = ResizeObserver::new(resized.unchecked_ref())
+            && let Some(content) = find("#playground")
+        {
             observer.observe(&content);
         }
         // This message has nothing private, so any origin may receive it.
@@ -242,10 +241,8 @@ impl Host {
             let page = self.page.borrow();
             // The reason why there is no run to show, if there is none. An empty text means that the scenario is still
             // to come.
-            let absent = page
-                .unavailable
-                .as_deref()
-                .or((!page.is_loaded()).then_some(""));
+            let waiting = (!page.is_loaded()).then_some("");
+            let absent = page.unavailable.as_deref().or(waiting);
             if !self.introduced.get() && absent != Some("") {
                 self.introduced.set(true);
                 for complaint in complaints.iter().filter(|_| absent.is_none()) {
@@ -407,10 +404,8 @@ impl Host {
     /// Returns the action for a command, or `None` if the command is already complete.
     fn action_for(&self, verb: &str, data: &JsValue) -> Result<Option<Action>, String> {
         if verb == "load" {
-            let action = (PARTS.element.load)(
-                &self.page.borrow(),
-                &text(data, "scenario").unwrap_or_default(),
-            )?;
+            let scenario = text(data, "scenario").unwrap_or_default();
+            let action = (PARTS.element.load)(&self.page.borrow(), &scenario)?;
             self.resumes.set(false);
             return Ok(Some(action));
         }

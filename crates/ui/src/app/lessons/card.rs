@@ -193,9 +193,8 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if let Some(button) = quiz::continue_button(page, dispatch) {
         return button;
     }
-    if let Some(next) =
-        position(page).filter(|_| page.exercise_result().is_some() && page.embed.is_none())
-    {
+    let is_done = page.exercise_result().is_some() && page.embed.is_none();
+    if is_done && let Some(next) = position(page) {
         return next_lesson(next, dispatch, Some("next leads"));
     }
     if is_diverted(page, run) {
@@ -232,19 +231,12 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (lesson, is_done) = (position(page), page.exercise_result().is_some());
     let (is_diverted, ends) = (is_diverted(page, run), page.is_at_last_note(run));
     let end = lesson.filter(|_| !is_diverted && !is_done && !page.is_trying() && ends);
-    let challenge = end
-        .or(lesson.filter(|_| is_done))
-        .and_then(CoursePosition::challenge)
-        .map(|challenge| {
-            let onclick = press(
-                dispatch,
-                Action::Challenge(ChallengeAction::Start(Some(challenge))),
-            );
-            plain_button(
-                t!("Challenge: {title}", title = translate(challenge.title)).into(),
-                onclick,
-            )
-        });
+    let practiced = end.or(lesson.filter(|_| is_done));
+    let challenge = practiced.and_then(CoursePosition::challenge).map(|goal| {
+        let start = Action::Challenge(ChallengeAction::Start(Some(goal)));
+        let label = t!("Challenge: {title}", title = translate(goal.title));
+        plain_button(label.into(), press(dispatch, start))
+    });
     let may_retry = is_diverted && !is_done && !page.is_sandbox() && page.suggestion().is_some();
     let follow =
         (end.is_some() || may_retry).then(|| (PARTS.side.follow_suggestion)(page, dispatch));

@@ -59,9 +59,9 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(result) = page.exercise_result() {
         return Some((t!("✓ Exercise done").into(), visible(&result)));
     }
-    if let Some(task) = page
-        .suggestion()
-        .filter(|_| page.is_trying() && !run.is_changed())
+    if page.is_trying()
+        && !run.is_changed()
+        && let Some(task) = page.suggestion()
     {
         return Some((t!("Your turn").into(), visible(&task)));
     }
@@ -158,12 +158,8 @@ pub fn caption(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         reserved.push(opening(run));
     }
     if !run.is_lesson() && run.narration().is_none_or(|it| !it.notes_only) {
-        reserved.extend(
-            page.forecast()
-                .longest_caption
-                .as_deref()
-                .map(|text| (String::new(), visible(text))),
-        );
+        let longest = &page.forecast().longest_caption;
+        reserved.extend(longest.as_ref().map(|text| (String::new(), visible(text))));
     }
     let step = page
         .latest_note(run)

@@ -39,11 +39,8 @@ fn describe(run: &Run, operation: &Operation) -> String {
 }
 
 fn has_clients(run: &Run) -> bool {
-    run.scenario()
-        .setup
-        .processes
-        .iter()
-        .any(|spec| spec.roles.client)
+    let processes = &run.scenario().setup.processes;
+    processes.iter().any(|spec| spec.roles.client)
 }
 
 /// Draws a lane for each client, `room` pixels wide. A bar is an operation's last attempt, and a dotted line covers the
@@ -72,10 +69,8 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     };
     let lane = |&client: &ProcessId| {
         let of_client = || shown.iter().filter(|(_, its)| its.client == client);
-        let described: Vec<String> = of_client()
-            .take(MAX_DESCRIBED)
-            .map(|(_, its)| describe(run, its))
-            .collect();
+        let described = of_client().take(MAX_DESCRIBED);
+        let described = Vec::from_iter(described.map(|(_, its)| describe(run, its)));
         let name = &setup.spec(client).name;
         html! {
             <li data-client={name.to_string()}>
@@ -109,10 +104,8 @@ fn operation_bar(
     let share =
         |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
     let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
-    let (start, end) = (
-        share(operation.last_asked),
-        share(operation.ended.unwrap_or(cluster.now())),
-    );
+    let start = share(operation.last_asked);
+    let end = share(operation.ended.unwrap_or(cluster.now()));
     let state = match (operation.answer, operation.ended) {
         _ if ledger.conflict.contains(&index) => "conflict",
         (Some(_), _) => "answered",
@@ -124,11 +117,8 @@ fn operation_bar(
     // A read often returns the same number as the operation before it. Its short label therefore says “get”, so that it
     // does not look like a repeated command.
     let is_read = whole.starts_with("get ");
-    let brief = format!(
-        "{}{}",
-        if is_read { "get " } else { "" },
-        outcome(operation)
-    );
+    let verb = if is_read { "get " } else { "" };
+    let brief = format!("{verb}{}", outcome(operation));
     // Take the longest label that fits in the bar.
     let label = [whole.clone(), brief.clone(), outcome(operation)]
         .into_iter()
@@ -161,10 +151,8 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
         .filter_map(|&index| ledger.operations.get(index))
         .map(|operation| {
             let client = shorten_name(&run.scenario().setup.spec(operation.client).name, 12);
-            t!(
-                "{client}’s “{operation}”",
-                operation = describe(run, operation)
-            )
+            let operation = describe(run, operation);
+            t!("{client}’s “{operation}”")
         });
     let (linearizable, mut says) = match ledger.verdict {
         Linearizability::Violated => {
@@ -201,10 +189,8 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
         Linearizability::Unchecked => (None, String::new()),
     };
     if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies && has_clients(run) {
-        add_sentence(
-            &mut says,
-            t!("Replies that say only “done” have no result to check."),
-        );
+        let remark = t!("Replies that say only “done” have no result to check.");
+        add_sentence(&mut says, remark);
     }
     for command in ledger.overflows.iter().rev().take(MAX_DESCRIBED) {
         let command = shorten(run.cluster().text(*command), 60);

@@ -66,10 +66,8 @@ fn delays(top: usize, title: &str, messages: &[Kind]) -> String {
         r#"<g transform="translate({LEFT} {top})"><text class="name start" y="13">{title}</text><text x="-30" y="28">{leader}</text><text x="-30" y="78">{followers}</text><path class="lane" d="M0 24h300M0 74h300"/>"#
     );
     for (index, kind) in messages.iter().enumerate() {
-        let (x, flip) = (
-            index * DELAY + DELAY / 2,
-            if kind.is_answer() { -1 } else { 1 },
-        );
+        let x = index * DELAY + DELAY / 2;
+        let flip = if kind.is_answer() { -1 } else { 1 };
         let _ = write!(
             svg,
             r#"<g transform="translate({x} 49)"><path class="arrow" transform="scale(1 {flip})" d="M-37 -25L37 25m-10 -2l10 2l-6 -8"/><rect x="-31" y="-9" width="62" height="18" rx="4"/><text y="4">{}</text></g>"#,

@@ -41,10 +41,8 @@ fn table_switch(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Option<H
     if page.is_sandbox() && page.embed.is_none() && !page.teaching.presents && !is_pressed {
         return None;
     }
-    let onclick = press(
-        dispatch,
-        Action::View(ViewAction::TurnToBallots(!is_pressed)),
-    );
+    let turn = Action::View(ViewAction::TurnToBallots(!is_pressed));
+    let onclick = press(dispatch, turn);
     Some(
         html! { <button type="button" aria-pressed={is_pressed.to_string()} title={t!("Each acceptor’s promises and votes, by ballot")} {onclick}>{ t!("Table") }</button> },
     )

@@ -18,6 +18,7 @@ use crate::app::state::{CoursePosition, Dispatch, Editing, Page};
 use crate::app::widgets::calm::throttled;
 use crate::base::t;
 use crate::history::Run;
+use crate::scenario::Scenario;
 use crate::view::ledger::Ledger;
 
 /// Draws a page's stage, with the table that its protocol has: the replicated log (`has_panel`), the ballot table, or
@@ -79,31 +80,22 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
     let reader = use_mut_ref(R::default);
-    let session = page.session.borrow();
-    let run = session.run();
+    let run = &*page.run();
     // A lesson shows only what its notes explain. That leaves out the clients' timeline.
-    let is_guided = page.follows_notes()
-        && page
-            .lesson()
-            .is_some_and(|it| CoursePosition::is_in_course(&it.id));
+    let is_in_course = |lesson: &Scenario| CoursePosition::is_in_course(&lesson.id);
+    let is_guided = page.follows_notes() && page.lesson().is_some_and(is_in_course);
     let specs = &run.scenario().setup.processes;
     let clients = specs.iter().filter(|spec| spec.roles.client).count();
     let lanes = (!is_guided).then_some(clients);
-    let room = Room::on_stage(
-        size.width,
-        size.height,
-        specs.len() - clients,
-        height_of_rest(run, lanes),
-    );
+    let rest = height_of_rest(run, lanes);
+    let room = Room::on_stage(size.width, size.height, specs.len() - clients, rest);
     let class = classes!(
         "table-stage",
         "log-stage",
         room.is_stacked.then_some("stacked"),
         room.font.1,
         is_guided.then_some("guided"),
-        page.guide()
-            .filter(|it| is_guided && it.hides_leader)
-            .map(|_| "leaderless")
+        (is_guided && page.guide().is_some_and(|it| it.hides_leader)).then_some("leaderless")
     );
     let painter = painter.0.clone();
     let ledger = throttled(page, dispatch, move |page, _| {
@@ -129,11 +121,8 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
 /// Returns the height of everything in the log but the servers' rows: the headings and the legend, the row of voters,
 /// and, if clients are shown, this many lanes with their heading and verdict.
 fn height_of_rest(run: &Run, lanes: Option<usize>) -> f64 {
-    let voters = if run.scenario().setup.extensions.window.is_some() {
-        16.0
-    } else {
-        0.0
-    };
+    let window = run.scenario().setup.extensions.window;
+    let voters = if window.is_some() { 16.0 } else { 0.0 };
     let clients = match lanes {
         None => 0.0,
         // The verdict keeps its room, so that nothing moves when it appears.

@@ -78,10 +78,8 @@ pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) ->
 /// flight.
 fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_here: bool) -> Html {
     let processes = run.scenario().setup.processes.iter();
-    let messages = run
-        .cluster()
-        .under_way()
-        .filter(|it| is_here && !it.is_own());
+    let messages = run.cluster().under_way();
+    let messages = messages.filter(|it| is_here && !it.is_own());
     let mut subjects: Vec<Subject> = processes
         .map(|spec| Subject::Process(spec.name.clone()))
         .chain(messages.take(MAX_MESSAGES).map(|it| run.subject_of(it)))
@@ -96,21 +94,18 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
             format!("{} {from} → {to}", names.kind(*kind))
         }
     };
-    let options = subjects.iter().enumerate();
-    let options = options.map(|(place, it)| (place.to_string().into(), label(it).into()));
-    let options: Vec<_> = [("".into(), t!("points at" @ "nothing").into())]
-        .into_iter()
-        .chain(
-            Page::has_ballot_table(run.scenario())
-                .then(|| (TABLE.into(), t!("the ballot table").into())),
-        )
-        .chain(options)
-        .collect();
+    let mut options = vec![("".into(), t!("points at" @ "nothing").into())];
+    if Page::has_ballot_table(run.scenario()) {
+        options.push((TABLE.into(), t!("the ballot table").into()));
+    }
+    for (place, subject) in subjects.iter().enumerate() {
+        options.push((place.to_string().into(), label(subject).into()));
+    }
     let place = subjects.iter().position(|it| Some(it) == current);
     let value = if note.is_about_table {
         TABLE.into()
     } else {
-        place.map_or(String::new(), |place| place.to_string())
+        place.map_or_default(|place| place.to_string())
     };
     let onchoose = sender(dispatch, move |chosen: String| {
         if chosen == TABLE {

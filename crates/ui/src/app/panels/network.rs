@@ -84,11 +84,8 @@ fn Slider(props: &SliderProps) -> Html {
     let onchange = {
         let (shown, onset) = (shown.clone(), props.onset.clone());
         Callback::from(move |event: Event| {
-            if let Ok(value) = event
-                .target_unchecked_into::<HtmlInputElement>()
-                .value()
-                .parse()
-            {
+            let slider: HtmlInputElement = event.target_unchecked_into();
+            if let Ok(value) = slider.value().parse() {
                 onset.emit(value);
             }
             // Show the network's actual value again, even if the change was refused.

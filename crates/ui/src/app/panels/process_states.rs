@@ -19,12 +19,8 @@ pub fn process_states(page: &Page) -> Html {
     let row = |(id, process): (_, &crate::simulation::Process)| {
         let lines = look.condition(id, process);
         let old = before.as_ref().and_then(|before| before.process(id));
-        let old: Vec<String> = old.map_or_else(Vec::new, |old| {
-            look.condition(id, old)
-                .iter()
-                .map(Phrase::to_string)
-                .collect()
-        });
+        let old = old.map_or_default(|old| look.condition(id, old));
+        let old: Vec<String> = old.iter().map(Phrase::to_string).collect();
         let texts: Vec<String> = lines.iter().map(Phrase::to_string).collect();
         let line = |(line, text): (&Phrase, &String)| {
             // Compare the texts rather than the values, because a change that reads the same is not worth marking.
@@ -68,23 +64,19 @@ fn statistics(run: &paxos_scenario::history::Run) -> Html {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let counts = Counts::of(cluster, run.events().iter());
     let chain = |chain: Option<u32>| chain.map_or("–".to_owned(), |chain| chain.to_string());
-    let count = |name: String, number: String| html! { <><dt>{ name }</dt><dd>{ number }</dd></> };
-    let kinds = setup.protocol.kinds().iter().map(|&kind| {
-        count(
-            kind.name().to_owned(),
-            counts.sent[kind as usize].to_string(),
-        )
-    });
+    let count = |name: &str, number: String| html! { <><dt>{ name }</dt><dd>{ number }</dd></> };
+    let kinds = setup.protocol.kinds().iter();
+    let kinds = kinds.map(|&kind| count(kind.name(), counts.sent[kind as usize].to_string()));
     html! {
         <>
             <h2>{ t!("Statistics") }</h2>
             <dl class="counts">
                 { for kinds }
-                { count(t!("delivered").into(), counts.delivered.to_string()) }
-                { count(t!("lost").into(), counts.lost.to_string()) }
-                { count(t!("duplicated").into(), counts.doubled.to_string()) }
-                { count(t!("message delays until chosen").into(), chain(counts.to_choice)) }
-                { count(t!("message delays until learned").into(), chain(counts.to_knowledge)) }
+                { count(t!("delivered"), counts.delivered.to_string()) }
+                { count(t!("lost"), counts.lost.to_string()) }
+                { count(t!("duplicated"), counts.doubled.to_string()) }
+                { count(t!("message delays until chosen"), chain(counts.to_choice)) }
+                { count(t!("message delays until learned"), chain(counts.to_knowledge)) }
             </dl>
             <p class="roles">{ t!("Message delays count the longest chain of messages in which each one caused the next.") }</p>
         </>

@@ -62,12 +62,8 @@ fn zoom_buttons(page: &Page, dispatch: &Dispatch) -> Html {
 /// Draws the dropdown of one setting. It includes the current value, even if that is not among the offered ones.
 fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
     let unlisted = setting.value.filter(|it| !setting.offered.contains(it));
-    let option = |number: &u32| {
-        (
-            number.to_string().into(),
-            format!("{number}{}", setting.unit).into(),
-        )
-    };
+    let unit = setting.unit;
+    let option = |it: &u32| (it.to_string().into(), format!("{it}{unit}").into());
     let off = setting.off.map(|off| ("".into(), translate(off).into()));
     let numbers = unlisted.iter().chain(setting.offered).map(option);
     let options: Vec<_> = off.into_iter().chain(numbers).collect();
@@ -85,6 +81,6 @@ fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
             }
         }));
     });
-    let value = setting.value.map_or(String::new(), |it| it.to_string());
+    let value = setting.value.map_or_default(|it| it.to_string());
     html! { <Choice label={translate(setting.label)} {value} {options} {onchoose} /> }
 }

@@ -104,12 +104,7 @@ fn branch_switch(page: &Page, dispatch: &Dispatch) -> Html {
     if run.branches().len() < 2 {
         return html! { <span class="branch-switch" /> };
     }
-    let option = |branch: &Branch| {
-        (
-            branch.id().0.to_string().into(),
-            branch_label(run, branch).into(),
-        )
-    };
+    let option = |it: &Branch| (it.id().0.to_string().into(), branch_label(run, it).into());
     let options = Vec::from_iter(run.branches().iter().map(option));
     let onchoose = sender(dispatch, |id: String| {
         let id = BranchId(id.parse().ok()?);
@@ -161,10 +156,8 @@ fn focus_empty_note() -> Option<()> {
     let field: HtmlTextAreaElement = find(".script textarea")?;
     let text = field.value();
     let before = text.split('\n').take_while(|&line| line != EMPTY_NOTE);
-    let caret = before
-        .map(|line| line.encode_utf16().count() + 1)
-        .sum::<usize>()
-        + EMPTY_NOTE.len();
+    let lengths = before.map(|line| line.encode_utf16().count() + 1);
+    let caret = lengths.sum::<usize>() + EMPTY_NOTE.len();
     field.set_selection_range(caret as u32, caret as u32).ok()?;
     field.focus().ok()
 }

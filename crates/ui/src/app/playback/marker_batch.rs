@@ -104,10 +104,8 @@ impl MarkerBatch {
 /// Adds an empty path that looks like the body of a message of this kind.
 fn path(layer: &Element, style: Style) -> Option<Element> {
     let document = layer.owner_document()?;
-    let (fill, quiet) = (
-        class_if(style.is_filled, "filled"),
-        class_if(style.is_quiet, "quiet"),
-    );
+    let fill = class_if(style.is_filled, "filled");
+    let quiet = class_if(style.is_quiet, "quiet");
     let class = format!(
         "flight {} {} {fill} {quiet}",
         style.kind, CLASSES[style.hue]

@@ -53,10 +53,7 @@ pub fn Strip(props: &PlaybackProps) -> Html {
     let look = Look::of(run);
     let now = playback.instant.get();
     // The time of the lesson's last note (caption). A run's `beats` are its notes.
-    let last_note = run
-        .beats()
-        .last()
-        .map_or(0.0, |timed_note| timed_note.time.0 as f64);
+    let last_note = run.beats().last().map_or(0.0, |note| note.time.0 as f64);
     // Extend a little past the last note, so that the current time is never at the edge.
     let end = last_note.max(now) * 1.04;
     let mut past = past.borrow_mut();

@@ -1,12 +1,13 @@
 //! The rows of manual delivery's list: one for what processes can start, and one for each broadcast.
 
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::browser::dom::on_typed;
 use crate::app::look::Look;
 use crate::app::rich_text::{th, wrap_words};
 use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, Page};
+use crate::app::widgets::buttons::send_typed;
 use crate::base::{Token, shorten, shorten_name, t};
 use crate::protocol::Protocol;
 use crate::simulation::{Command, MessageId, Selector};
@@ -57,60 +58,36 @@ pub struct Rows<'a> {
 impl Rows<'_> {
     /// Renders the proposals, timeouts and scripted commands, in the order of their processes.
     pub fn starts(&self, page: &Page, dispatch: &Dispatch) -> Html {
-        let mut actions = Vec::from_iter(
-            self.actions
-                .iter()
-                .filter(|action| action.envelope.is_none())
-                .take(MAX_LISTED),
-        );
-        actions.sort_by_cached_key(|action| {
-            action
-                .command
-                .process()
-                .map_or(u64::MAX, |process| process.0.into())
-        });
+        let starts = self.actions.iter().filter(|it| it.envelope.is_none());
+        let mut actions = Vec::from_iter(starts.take(MAX_LISTED));
+        actions.sort_by_cached_key(|it| it.command.process().map_or(u64::MAX, |id| id.0.into()));
         let button = |action: &&Act<Message>| {
-            let (process, rest) = match &action.command {
-                Command::Propose { process, value } => {
-                    let value = self
-                        .look
-                        .prose(&format!("“{}”", shorten(value, MAX_LABEL_CHARS)));
-                    (*process, wrap_words("wide", th!("proposes {value}")))
+            let (look, command) = (self.look, &action.command);
+            let of_process = |process, rest: Html| html! { <>{ self.name(process) }{ " " }<small>{ rest }</small></> };
+            let label = match *command {
+                Command::Propose { process, ref value } => {
+                    let value = look.prose(&format!("“{}”", shorten(value, MAX_LABEL_CHARS)));
+                    of_process(process, wrap_words("wide", th!("proposes {value}")))
                 }
                 // The button already starts with the name of the process.
                 Command::Timeout { process } => {
                     let mut rest = action.says.clone();
                     rest.0.retain(|token| !matches!(token, Token::Process(_)));
-                    (*process, self.look.prose(rest.to_string().trim()))
+                    of_process(process, look.prose(rest.to_string().trim()))
                 }
-                command if command.process().is_none() => {
-                    let does = self.look.prose(&self.look.names.doing(command).to_string());
-                    let label = html! { <><span>{ does }</span>{ " " }<small>{ t!("as planned") }</small></> };
-                    return self.button(Gesture::Command(command.clone()), None, label);
+                _ if command.process().is_none() => {
+                    let does = look.prose(&look.names.doing(command).to_string());
+                    html! { <><span>{ does }</span>{ " " }<small>{ t!("as planned") }</small></> }
                 }
-                _ => {
-                    return self.button(
-                        Gesture::Command(action.command.clone()),
-                        None,
-                        self.look.prose(&action.says.to_string()),
-                    );
-                }
+                _ => look.prose(&action.says.to_string()),
             };
-            self.button(
-                Gesture::Command(action.command.clone()),
-                None,
-                html! { <>{ self.name(process) }{ " " }<small>{ rest }</small></> },
-            )
+            self.button(Gesture::Command(command.clone()), None, label)
         };
-        let dispatch = dispatch.clone();
-        let oninput = on_typed(move |text| {
-            dispatch.dispatch(Action::Delivery(DeliveryAction::SetRound(text)))
+        let oninput = send_typed(dispatch, |text| {
+            Some(Action::Delivery(DeliveryAction::SetRound(text)))
         });
-        let onfocus = Callback::from(|event: FocusEvent| {
-            event
-                .target_unchecked_into::<web_sys::HtmlInputElement>()
-                .select()
-        });
+        let onfocus =
+            |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
         html! {
             <li class="starts">
                 <span><b>{ t!("manual delivery" @ "Start") }</b></span>
@@ -162,10 +139,8 @@ impl Rows<'_> {
                 };
                 return html! { <button type="button" class={classes!(is_lost.then_some("lost"))} {title} disabled=true>{ self.name(process) }</button> };
             };
-            let chooses = self
-                .actions
-                .iter()
-                .any(|action| action.chooses && action.command.message() == Some(Selector::Id(id)));
+            let mut choosing = self.actions.iter().filter(|action| action.chooses);
+            let chooses = choosing.any(|it| it.command.message() == Some(Selector::Id(id)));
             let name = names.name(process);
             let mut action = match broadcast.is_reply {
                 true => t!("Deliver {messages} from {name}"),

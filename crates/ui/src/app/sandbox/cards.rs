@@ -36,13 +36,8 @@ pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelo
     let drop = (Command::Drop { message }, t!("Drop"));
     let duplicate = (Command::Duplicate { message }, t!("Duplicate"));
     if cluster.is_in_hand() {
-        return [
-            (Command::Deliver { message }, t!("Deliver")),
-            drop,
-            duplicate,
-        ]
-        .map(draw)
-        .into();
+        let deliver = (Command::Deliver { message }, t!("Deliver"));
+        return [deliver, drop, duplicate].map(draw).into();
     }
     let only = Some(message);
     let hold = if envelope.held {

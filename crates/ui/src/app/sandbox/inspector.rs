@@ -105,10 +105,8 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
     if !cluster.quorums().is_acceptor(id) {
         return change(Some(id), None, t!("Add {name}"));
     }
-    let (replace, why) = (
-        Action::Cluster(ClusterAction::Replace(id)),
-        cluster.check_addition(Some(id)).err(),
-    );
+    let replace = Action::Cluster(ClusterAction::Replace(id));
+    let why = cluster.check_addition(Some(id)).err();
     html! {
         <>
             { button_unless(dispatch, replace, why.map(refusal), t!("Replace {name}").into(), None) }

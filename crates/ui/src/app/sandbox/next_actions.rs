@@ -62,10 +62,7 @@ pub fn NextActions(props: &PainterProps) -> Html {
     };
     arrange(&mut slots.borrow_mut(), &listed, &rows);
     let listed = Vec::from_iter(slots.borrow().iter().map(row));
-    let left_behind: usize = folded
-        .iter()
-        .map(|broadcast| broadcast.waiting().len())
-        .sum();
+    let left_behind: usize = folded.iter().map(|it| it.waiting().len()).sum();
     let (when, says) = preview(page, pointed.as_ref());
     let off = actions.is_empty().then_some(t!("no action is possible"));
     html! {
@@ -148,11 +145,8 @@ fn arrange(slots: &mut Vec<Slot>, listed: &[&Broadcast<Message>], rows: &Rows) {
 fn preview(page: &Page, pointed: Option<&Gesture>) -> (String, String) {
     let run = &*page.run();
     let foresee = || match pointed? {
-        Gesture::Command(command) => run
-            .cluster()
-            .check(command)
-            .ok()
-            .map(|()| page.foreseen(command)),
+        Gesture::Command(command) if run.cluster().check(command).is_err() => None,
+        Gesture::Command(command) => Some(page.foreseen(command)),
         Gesture::Deliver(exchange) => Some(exchange.foresee(run).1).filter(|says| !says.is_empty()),
     };
     match page.without_waiting(foresee) {

@@ -58,13 +58,8 @@ struct PopoverProps {
 fn Popover(props: &PopoverProps) -> Html {
     let node = use_node_ref();
     let anchor = props.anchor.clone();
-    let position = {
-        let node = node.clone();
-        Rc::new(move || {
-            node.cast::<HtmlElement>()
-                .and_then(|card| place(&card, anchor.as_ref()))
-        })
-    };
+    let bar = node.clone();
+    let position = Rc::new(move || place(&bar.cast::<HtmlElement>()?, anchor.as_ref()));
     {
         let (position, node) = (position.clone(), node.clone());
         use_effect(move || {
@@ -124,13 +119,11 @@ fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
     let Some(anchor) = anchor else {
         return Some(());
     };
+    let size_of = |it: &HtmlElement| (f64::from(it.offset_width()), f64::from(it.offset_height()));
     let lay_out = |is_column| {
         let _ = bar.toggle_attribute_with_force("data-column", is_column);
-        let half = (
-            f64::from(bar.offset_width()) / 2.0,
-            f64::from(bar.offset_height()) / 2.0,
-        );
-        anchor.least_covering(half, (stage.width(), stage.height()))
+        let (wide, high) = size_of(bar);
+        anchor.least_covering((wide / 2.0, high / 2.0), (stage.width(), stage.height()))
     };
     // The actions stand in a row, unless a column hides much less.
     let (column, mut area) = (lay_out(true), lay_out(false));
@@ -146,19 +139,14 @@ fn place(bar: &HtmlElement, anchor: Option<&Anchor>) -> Option<()> {
     if let Some(rest) = find::<HtmlElement>(".popover .rest[open] > div") {
         let (over, under) = (top - GAP, height - top - high - GAP);
         set_lengths(&rest, &[("max-height", over.max(under) - GAP)]);
-        let (rest_wide, rest_high) = (
-            f64::from(rest.offset_width()),
-            f64::from(rest.offset_height()),
-        );
+        let (rest_wide, rest_high) = size_of(&rest);
         let top = if under >= over {
             top + high + 4.0
         } else {
             top - rest_high - 4.0
         };
-        set_lengths(
-            &rest,
-            &[("left", (left + wide - rest_wide).max(GAP)), ("top", top)],
-        );
+        let left = (left + wide - rest_wide).max(GAP);
+        set_lengths(&rest, &[("left", left), ("top", top)]);
     }
     Some(())
 }

@@ -107,16 +107,13 @@ pub fn Share(props: &PageProps) -> Html {
     let field = use_node_ref();
     let again = {
         let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
+        let report = Callback::from(move |is_copied| copied.set(Some(is_copied)));
         Callback::from(move |()| {
             if let Shared::Link(link) = &*shared {
                 if let Some(field) = field.cast::<HtmlInputElement>() {
                     field.select();
                 }
-                let copied = copied.clone();
-                copy(
-                    link,
-                    Callback::from(move |is_copied| copied.set(Some(is_copied))),
-                );
+                copy(link, report.clone());
             }
         })
     };

@@ -208,6 +208,7 @@ fn to_end(page: &Page, run: &Run) -> TimeAction {
 fn action_for_key(page: &Page, key: &str) -> Option<Action> {
     let run = &*page.run();
     let add = |roles| Action::Cluster(ClusterAction::Add(roles, None));
+    let set_speed = |speed| Action::Time(TimeAction::SetSpeed(speed));
     let possible = |command: Command| {
         let may = run.cluster().check(&command).is_ok();
         may.then_some(Action::Cluster(ClusterAction::Do(command)))
@@ -236,12 +237,8 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "," => Action::Time(TimeAction::StepBack),
         "Home" => Action::Time(TimeAction::Seek(crate::simulation::Millis(0))),
         "End" => Action::Time(to_end(page, run)),
-        "<" => Action::Time(TimeAction::SetSpeed(
-            *SPEEDS.iter().rev().find(|&&pace| pace < page.time.speed)?,
-        )),
-        ">" => Action::Time(TimeAction::SetSpeed(
-            *SPEEDS.iter().find(|&&pace| pace > page.time.speed)?,
-        )),
+        "<" => set_speed(*SPEEDS.iter().rfind(|&&speed| speed < page.time.speed)?),
+        ">" => set_speed(*SPEEDS.iter().find(|&&speed| speed > page.time.speed)?),
         "n" => Action::Lesson(LessonAction::Next),
         "p" => Action::Lesson(LessonAction::Back),
         // Presentation mode handles the arrows itself.

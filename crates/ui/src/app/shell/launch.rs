@@ -47,14 +47,12 @@ pub fn start<Root: BaseComponent<Properties = AppProps>>() {
 
 /// Reads the options from the URL.
 fn wanted() -> Wanted {
-    let wanted = address::read(parameters());
-    Wanted {
-        link: fragment(),
-        ..match is_framed() {
-            true => wanted.in_frame(),
-            false => wanted,
-        }
+    let mut wanted = address::read(parameters());
+    if is_framed() {
+        wanted = wanted.in_frame();
     }
+    wanted.link = fragment();
+    wanted
 }
 
 /// Reports panics to `rescue.js`, which still works after a panic. To test that, a page with `?crash-test` in its URL
@@ -96,16 +94,11 @@ pub struct Extras {
 pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     let painter = use_memo((), |()| Painter::default());
     let dispatch = page.dispatcher();
+    let moved = painter.clone();
+    let animate = Rc::new(move |instant| moved.animate(instant));
     // Stop this clock during a comparison of two runs, which has its own.
-    use_clock(
-        page.side_by_side().is_none().then_some(&**page),
-        &dispatch,
-        Some(painter.clone()),
-        {
-            let painter = painter.clone();
-            Rc::new(move |instant| painter.animate(instant))
-        },
-    );
+    let clocked = page.side_by_side().is_none().then_some(&**page);
+    use_clock(clocked, &dispatch, Some(painter.clone()), animate);
     use_root_attributes(page);
     use_teaching_attributes(page);
     use_dropping(&dispatch);

@@ -157,7 +157,7 @@ impl Stage {
         gesture.pointers.push((event.pointer_id(), at));
         // Do not capture a finger, which may be scrolling the page, unless it draws a partition.
         let catches = event.pointer_type() != "touch" || is_partitioning;
-        if let (true, Some(svg)) = (catches, self.svg.cast::<Element>()) {
+        if catches && let Some(svg) = self.svg.cast::<Element>() {
             let _ = svg.set_pointer_capture(event.pointer_id());
         }
     }
@@ -170,10 +170,9 @@ impl Stage {
             return;
         };
         // Allow more movement on a message, because the pointer may be chasing it.
-        let slack = if matches!(gesture.item, Some(StageItem::Message(_))) {
-            2.0 * SLACK
-        } else {
-            SLACK
+        let slack = match gesture.item {
+            Some(StageItem::Message(_)) => 2.0 * SLACK,
+            _ => SLACK,
         };
         let is_far = |from: Point| length(at.x - from.x, at.y - from.y) > slack;
         // Once the pointer has moved, it is not a click, even if it returns to its origin.
@@ -222,7 +221,7 @@ impl Stage {
         if before == 0 || !gesture.pointers.is_empty() {
             return;
         }
-        let mut ended = std::mem::take(&mut *gesture);
+        let ended = std::mem::take(&mut *gesture);
         // Whether a long press has already opened the card, in which case releasing does nothing.
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
@@ -236,28 +235,20 @@ impl Stage {
                 let finger = Area { at, w: 4.0, h: 4.0 };
                 let mut figures = self.positions.figures(self.frame).into_iter();
                 let hit = figures.find(|&(_, figure)| Area::around(figure).covers(&finger) > 0.0);
-                self.dispatch.dispatch(Action::View(ViewAction::Select(
-                    hit.map(|(id, _)| StageItem::Process(id)),
-                )));
+                self.select(hit.map(|(id, _)| StageItem::Process(id)));
             }
-            (None, moved) if ended.flicked.is_some() => {
-                let command = ended.flicked.as_ref().and_then(|flick| {
-                    if moved {
-                        return flick.command(on_stage(&self.svg, event));
-                    }
+            (None, moved) if let Some(flick) = &ended.flicked => {
+                let command = if moved {
+                    flick.command(on_stage(&self.svg, event))
+                } else {
                     Some(flick.clicked(event.alt_key()))
-                });
-                match command {
-                    Some(command) => self
-                        .dispatch
-                        .dispatch(Action::Cluster(ClusterAction::Do(command))),
-                    None => ended.put_back(),
+                };
+                match command.map(ClusterAction::Do) {
+                    Some(action) => self.dispatch.dispatch(Action::Cluster(action)),
+                    None => flick.put_back(),
                 }
             }
-            (None, false) => {
-                let card = Action::View(ViewAction::Select(ended.item));
-                self.dispatch.dispatch(card);
-            }
+            (None, false) => self.select(ended.item),
             // A pan or pinch has already been applied while the pointer moved.
             _ => {}
         }
@@ -281,10 +272,8 @@ impl Stage {
             return None;
         };
         let flights = self.painter.flights.borrow();
-        let path = flights
-            .iter()
-            .map(|it| &it.trajectory)
-            .find(|it| it.envelope.id == id)?;
+        let mut paths = flights.iter().map(|it| &it.trajectory);
+        let path = paths.find(|it| it.envelope.id == id)?;
         let mut figures = self.positions.figures(self.frame).into_iter();
         let (_, receiver) = figures.find(|&(id, _)| id == path.envelope.to)?;
         Flick::new(id, node, at, path.way, Area::around(receiver))
@@ -327,9 +316,13 @@ impl Stage {
         let is_editing = closest(event, "input:focus:not(:placeholder-shown)").is_some();
         if let Some(item) = self.item(event).or_else(process).filter(|_| !is_editing) {
             event.prevent_default();
-            self.dispatch
-                .dispatch(Action::View(ViewAction::Select(Some(item))));
+            self.select(Some(item));
         }
+    }
+
+    fn select(&self, item: Option<StageItem>) {
+        self.dispatch
+            .dispatch(Action::View(ViewAction::Select(item)));
     }
 
     /// Starts the timer that opens the card after a long press.

@@ -141,11 +141,9 @@ impl Dragging {
                     after_rendering(Box::new(start_renaming));
                 }
                 // `up` has already handled a pointer's single click, whose `detail` is 1.
-                let chosen = shared
-                    .1
-                    .target_of(&event)
-                    .filter(|_| event.detail() == 0 || renames);
-                if let Some((id, ..)) = chosen {
+                if (event.detail() == 0 || renames)
+                    && let Some((id, ..)) = shared.1.target_of(&event)
+                {
                     shared.0.select(id);
                 }
             })
@@ -174,10 +172,8 @@ impl Dragging {
             .set(group.matches(".selected") == Ok(true));
         // Capture on the group, because its children may be replaced during the drag.
         let _ = group.set_pointer_capture(event.pointer_id());
-        let (pointer, center) = (
-            on_stage(&self.svg, event),
-            positions.figure(self.frame, id, place).0,
-        );
+        let pointer = on_stage(&self.svg, event);
+        let (center, _) = positions.figure(self.frame, id, place);
         *self.drag.borrow_mut() = Some(Drag {
             id,
             run: positions.run(),
@@ -228,11 +224,8 @@ impl Dragging {
                 if drag.on_field {
                     focus_stage();
                 }
-                let place = positions.landing(
-                    self.frame,
-                    positions.figure(self.frame, drag.id, place),
-                    Some(drag.id),
-                );
+                let figure = positions.figure(self.frame, drag.id, place);
+                let place = positions.landing(self.frame, figure, Some(drag.id));
                 self.dispatch
                     .dispatch(Action::Cluster(ClusterAction::Move(drag.id, place)));
             }
@@ -296,15 +289,9 @@ impl Positions {
     /// Returns the place where a dropped figure lands, clear of all other figures. `moved` is the figure's process, or
     /// `None` for a new process.
     pub fn landing(&self, frame: Frame, figure: (Point, Shape), moved: Option<ProcessId>) -> Place {
-        let others = self
-            .figures(frame)
-            .into_iter()
-            .filter(|&(id, _)| Some(id) != moved);
-        landing(
-            frame,
-            figure,
-            &others.map(|(_, other)| other).collect::<Vec<_>>(),
-        )
+        let all = self.figures(frame).into_iter();
+        let others = all.filter(|&(id, _)| Some(id) != moved).map(|(_, it)| it);
+        landing(frame, figure, &Vec::from_iter(others))
     }
 
     /// Returns the center and shape of each process on the stage.

@@ -52,10 +52,8 @@ impl Flick {
 
     /// Moves the message with the pointer, and shows what releasing it would do.
     pub(super) fn follow(&self, at: Point) {
-        let (x, y) = (
-            self.home.x + at.x - self.origin.x,
-            self.home.y + at.y - self.origin.y,
-        );
+        let x = self.home.x + at.x - self.origin.x;
+        let y = self.home.y + at.y - self.origin.y;
         let _ = self.slide.set_translate(x as f32, y as f32);
         let fate = self.command(at).map(|command| match command {
             Command::Drop { .. } => "dropped",
@@ -65,9 +63,8 @@ impl Flick {
     }
 
     pub(super) fn put_back(&self) {
-        let _ = self
-            .slide
-            .set_translate(self.home.x as f32, self.home.y as f32);
+        let Point { x, y } = self.home;
+        let _ = self.slide.set_translate(x as f32, y as f32);
         set_attribute(&self.node, "data-fate", None);
     }
 

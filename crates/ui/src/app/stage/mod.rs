@@ -149,11 +149,8 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     let mut picked = picked(page, background.line, &positions, frame);
     picked.extend(dragged.map(|(id, _)| id));
-    let mut scene = stage.borrow_mut().scene(
-        &moment,
-        placement,
-        focus(page, &picked, page.spotlight(run)),
-    );
+    let focus = focus(page, &picked, page.spotlight(run));
+    let mut scene = stage.borrow_mut().scene(&moment, placement, focus);
     scene
         .items
         .sort_by_cached_key(|item| tab_order(item, setup));
@@ -245,10 +242,8 @@ fn use_recalled(painter: &Rc<Painter>) -> UseStateHandle<Option<Envelope>> {
         .onrecall
         .replace(Callback::from(move |envelope| setter.set(envelope)));
     // A rendering may have replaced the message's node, so highlight it again.
-    let (painter, id) = (
-        painter.clone(),
-        recalled.as_ref().map(|envelope: &Envelope| envelope.id),
-    );
+    let id = recalled.as_ref().map(|envelope: &Envelope| envelope.id);
+    let painter = painter.clone();
     use_effect(move || {
         if id.is_some() {
             painter.light(id);
@@ -301,11 +296,8 @@ fn taken(figures: &[(Point, Shape)], motion: &Motion) -> Vec<Area> {
     let mut taken = Vec::from_iter(figures.iter().copied().map(Area::around));
     if motion.is_still {
         let resting = motion.flights.iter().map(|flight| &flight.trajectory);
-        taken.extend(
-            resting
-                .filter(|it| it.labelled)
-                .map(|it| it.label_area(it.pose.at)),
-        );
+        let labeled = resting.filter(|it| it.labelled);
+        taken.extend(labeled.map(|it| it.label_area(it.pose.at)));
     }
     taken
 }
@@ -325,11 +317,8 @@ fn anchor(
             Some(Area { at, w: 8.0, h: 8.0 })
         }
         StageItem::Message(_) => {
-            let flight = &flights
-                .iter()
-                .find(|flight| flight.appearance.is_selected)?
-                .trajectory;
-            Some(flight.label_area(flight.pose.at))
+            let Flight { trajectory, .. } = flights.iter().find(|it| it.appearance.is_selected)?;
+            Some(trajectory.label_area(trajectory.pose.at))
         }
     }
 }
@@ -427,11 +416,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
         let Some((id, place, _)) = positions.target_of(&event) else {
             return;
         };
-        let nudge = if event.shift_key() {
-            NUDGE * 4.0
-        } else {
-            NUDGE
-        };
+        let nudge = NUDGE * if event.shift_key() { 4.0 } else { 1.0 };
         // Compute the move in pixels, so that the process follows the arrow even on a portrait stage, where the plane
         // is rotated.
         let shifted = |dx: f64, dy: f64| {

@@ -44,13 +44,8 @@ pub(super) fn fields(
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let field = |(id, process): (ProcessId, &Process)| {
         let spec = Some(setup.spec(id)).filter(|spec| spec.roles.proposer && process.up)?;
-        let slots = card(
-            &cards,
-            frame.extra_rows(),
-            spec,
-            &Active::describe_node(moment, id, process),
-        )
-        .slots;
+        let node = Active::describe_node(moment, id, process);
+        let slots = card(&cards, frame.extra_rows(), spec, &node).slots;
         // The value slot is the last one, unless a learner's slot follows it.
         let slot = slots.iter().nth_back(usize::from(spec.roles.learner))?;
         let center = figures[usize::from(id.0)].0;

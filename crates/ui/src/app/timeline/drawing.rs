@@ -60,11 +60,8 @@ impl Chunks {
             *settled = is_settled.then(|| drawing.clone());
             Some(shared(index, &drawing))
         };
-        self.settled
-            .iter_mut()
-            .enumerate()
-            .filter_map(chunk)
-            .collect()
+        let chunks = self.settled.iter_mut().enumerate();
+        chunks.filter_map(chunk).collect()
     }
 }
 
@@ -75,11 +72,9 @@ pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
     let first = (scale.start.max(0.0) as u64).div_ceil(step);
     let times = (first..).map(|number| number * step);
     let times = times.take_while(|&time| scale.x(time as f64) < scale.right - 16.0);
-    times
-        .map(|time| {
-            html! { <text x={px(scale.x(time as f64))} y={px(bottom)}>{ time }</text> }
-        })
-        .collect()
+    let label =
+        |time: u64| html! { <text x={px(scale.x(time as f64))} y={px(bottom)}>{ time }</text> };
+    times.map(label).collect()
 }
 
 /// Highlights the message under the pointer (`lit`). With `why`, also highlights the messages that led to it or, if no
@@ -123,9 +118,5 @@ fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
 /// Returns the line of the message with this id, if it is in the diagram.
 pub fn find(diagram: &Diagram, id: MessageId) -> Option<&Stroke> {
     // Search from the end, because the message is usually one of the latest.
-    diagram
-        .strokes()
-        .iter()
-        .rev()
-        .find(|stroke| stroke.id == id)
+    diagram.strokes().iter().rfind(|stroke| stroke.id == id)
 }

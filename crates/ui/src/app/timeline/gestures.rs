@@ -65,11 +65,8 @@ impl Gestures {
     /// there is one.
     fn go(&self, at: Point, near: bool) {
         let found = near.then(|| {
-            let lane = within(
-                (at.y - self.scale.top) / self.scale.down,
-                0.0,
-                self.lanes as f64,
-            );
+            let lane = (at.y - self.scale.top) / self.scale.down;
+            let lane = within(lane, 0.0, self.lanes as f64);
             let (time, reach) = (self.scale.time(at.x), REACH / self.scale.across);
             let diagram = &self.window.borrow().diagram;
             let process = self.order.process_in(lane as usize);

@@ -115,21 +115,11 @@ const MIN_VISIBLE_ACTIONS: f64 = 12.0;
 fn span(run: &Run, width: f64) -> f64 {
     if run.cluster().is_in_hand() {
         // In manual delivery, time counts the actions. Leave room for the next one.
-        return within(
-            run.end().time.0 as f64 + 2.0,
-            MIN_VISIBLE_ACTIONS,
-            3.0 * MIN_VISIBLE_ACTIONS,
-        );
+        let actions = run.end().time.0 as f64 + 2.0;
+        return within(actions, MIN_VISIBLE_ACTIONS, 3.0 * MIN_VISIBLE_ACTIONS);
     }
-    let last = run.beats().last();
-    last.map_or(
-        within(width * MAX_DENSITY, MIN_NOTES_SPAN, SPAN),
-        |timed_note| {
-            within(
-                timed_note.time.0 as f64 * 1.1,
-                MIN_NOTES_SPAN,
-                MAX_NOTES_SPAN,
-            )
-        },
-    )
+    match run.beats().last() {
+        Some(last) => within(last.time.0 as f64 * 1.1, MIN_NOTES_SPAN, MAX_NOTES_SPAN),
+        None => within(width * MAX_DENSITY, MIN_NOTES_SPAN, SPAN),
+    }
 }

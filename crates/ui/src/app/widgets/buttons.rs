@@ -67,10 +67,9 @@ pub fn press_unless(
 pub fn press_all(dispatch: &Dispatch, actions: impl Into<Vec<Action>>) -> Callback<MouseEvent> {
     let (dispatch, actions) = (dispatch.clone(), actions.into());
     Callback::from(move |_| {
-        actions
-            .iter()
-            .cloned()
-            .for_each(|action| dispatch.dispatch(action))
+        for action in &actions {
+            dispatch.dispatch(action.clone());
+        }
     })
 }
 
@@ -150,11 +149,8 @@ impl IconButton {
 
     /// Draws the button with its own handler.
     pub fn draw(self, onclick: Callback<MouseEvent>) -> Html {
-        let title = self
-            .off
-            .map(AttrValue::from)
-            .or(self.hint)
-            .unwrap_or(self.label.clone());
+        let title = self.off.map(AttrValue::from).or(self.hint);
+        let title = title.unwrap_or(self.label.clone());
         html! {
             <button type="button" class={self.class} aria-label={&self.label} {title} aria-disabled={self.off.is_some().to_string()}
                 aria-pressed={self.is_pressed.map(|is_pressed| is_pressed.to_string())} {onclick}>

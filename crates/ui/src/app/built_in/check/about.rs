@@ -2,7 +2,7 @@
 //!
 //! An `Outline` summarizes the model that the checker builds from a scenario.
 
-use crate::base::Quorum;
+use crate::base::{ProcessId, Quorum};
 use crate::scenario::Scenario;
 use crate::view::terms::of_check;
 use paxos_checker::checker::ModelError;
@@ -17,10 +17,8 @@ pub(super) fn about(
     bounds: &Bounds,
 ) -> String {
     let setup = &scenario.setup;
-    let acceptors = setup
-        .ids()
-        .filter(|&id| setup.spec(id).roles.acceptor && !setup.late.contains(id));
-    let count = acceptors.count();
+    let is_member = |&id: &ProcessId| setup.spec(id).roles.acceptor && !setup.late.contains(id);
+    let count = setup.ids().filter(is_member).count();
     let quorums = match setup.quorums() {
         Ok(quorums) if !setup.protocol.has_ballots() => format!("{} votes", quorums.phase2()),
         Ok(quorums) => match [quorums.promises(), quorums.votes()] {
@@ -58,12 +56,8 @@ fn rules(outline: &Outline) -> String {
         let rules = outline
             .rules
             .iter()
-            .filter(|rule| rule.is_variant() == variants);
-        match rules
-            .map(|rule| rule.label())
-            .collect::<Vec<_>>()
-            .join("; ")
-        {
+            .filter(|it| it.is_variant() == variants);
+        match Vec::from_iter(rules.map(|rule| rule.label())).join("; ") {
             names if names.is_empty() => names,
             names => format!(" {what}: {names}."),
         }
@@ -74,10 +68,8 @@ fn rules(outline: &Outline) -> String {
 /// Says how many ballots are tried, and how many slots of a replicated log.
 fn describe_bounds(outline: &Outline, bounds: &Bounds) -> String {
     if let Some(slots) = outline.slots {
-        let (ballots, slots) = (
-            bounds.ballots.unwrap_or(outline.ballots),
-            bounds.slots.unwrap_or(slots),
-        );
+        let ballots = bounds.ballots.unwrap_or(outline.ballots);
+        let slots = bounds.slots.unwrap_or(slots);
         let plural = |count| if count == 1 { "" } else { "s" };
         return format!(
             " Tries up to {ballots} ballot{} and {slots} slot{}.",

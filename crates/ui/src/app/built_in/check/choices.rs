@@ -24,7 +24,7 @@ pub(super) fn choices(
             bounds.set(now);
         })
     };
-    let number = |number: Option<u32>| number.map_or(String::new(), |it| it.to_string());
+    let number = |number: Option<u32>| number.map_or_default(|it| it.to_string());
     // “Automatic” has an empty value, which parses to `None`.
     let numbers = |most: u32, first: &'static str| {
         let numbers = (1..=most).map(|it| (it.to_string().into(), it.to_string().into()));
@@ -66,13 +66,9 @@ fn offered(protocol: ProtocolName, outline: Option<&Outline>) -> Vec<(&'static s
         "decides" => profile(protocol).liveness,
         name => name,
     };
-    let others = properties(protocol)
-        .into_iter()
-        .filter(|(name, _)| *name != default);
-    let others = others.map(|(name, _)| name).filter(|name| *name != "all");
-    let others = ["all"]
-        .into_iter()
-        .chain(others)
-        .map(|name| (name, label(name)));
-    [("", label(default))].into_iter().chain(others).collect()
+    let names = properties(protocol).into_iter().map(|(name, _)| name);
+    let others = names.filter(|&name| name != default && name != "all");
+    let mut offered = vec![("", label(default)), ("all", label("all"))];
+    offered.extend(others.map(|name| (name, label(name))));
+    offered
 }

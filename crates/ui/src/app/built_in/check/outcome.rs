@@ -167,23 +167,17 @@ impl Outcome {
 
 /// Counts the commands that can invalidate a result, such as lost disks, slow clocks and membership changes.
 fn hazards(scenario: &Scenario) -> usize {
-    scenario
-        .commands()
-        .filter(|(_, command)| voids_check(command))
-        .count()
+    let commands = scenario.commands();
+    commands.filter(|(_, command)| voids_check(command)).count()
 }
 
 /// Formats a number with thousands separators.
 fn with_separators(number: f64) -> String {
-    let digits = format!("{}", number as u64);
-    let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place) % 3 == 0 {
-            text.push(',');
-        }
-        text.push(digit);
+    let mut digits = (number as u64).to_string();
+    for at in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(at, ',');
     }
-    text
+    digits
 }
 
 /// Formats an estimate with two significant digits.

@@ -32,16 +32,9 @@ pub(super) fn questions(outline: &Outline, begin: &Callback<Bounds>) -> Html {
         let onclick = ask(Question::Duel(name));
         html! { <li key={name}><button type="button" {onclick}>{ label }</button></li> }
     };
-    let values: Vec<String> = outline
-        .values
-        .iter()
-        .map(|value| shorten_value(value))
-        .collect();
-    let acceptors: Vec<AttrValue> = outline
-        .acceptors
-        .iter()
-        .map(|name| AttrValue::from(name.to_string()))
-        .collect();
+    let values = Vec::from_iter(outline.values.iter().map(|value| shorten_value(value)));
+    let names = outline.acceptors.iter();
+    let acceptors = Vec::from_iter(names.map(|name| AttrValue::from(name.to_string())));
     html! {
         <>
             <details class="asks">
@@ -107,30 +100,25 @@ fn StateForm(props: &StateFormProps) -> Html {
     // Write the state in the checker's syntax, such as `A=1:x, chosen=-`, or `A[2]=1:x` with slots.
     let mut terms = Vec::new();
     for (first, slot) in rows() {
-        let slot = slot.map_or_else(String::new, |slot| format!("[{slot}]"));
-        let given = names().map(|(place, name)| (name, get(first + place)));
-        terms.extend(
-            given
-                .filter(|(_, what)| !what.is_empty())
-                .map(|(name, what)| format!("{name}{slot}={what}")),
-        );
+        let slot = slot.map_or_default(|slot| format!("[{slot}]"));
+        for (place, name) in names() {
+            let what = get(first + place);
+            terms.extend((!what.is_empty()).then(|| format!("{name}{slot}={what}")));
+        }
     }
     let state = terms.join(", ");
     let onclick = check_state(begin, &state, values.len() as u32);
     let row = |(first, slot): (usize, Option<usize>)| {
-        let slot = slot.map_or_else(String::new, |slot| format!("Slot {slot}: "));
+        let slot = slot.map_or_default(|slot| format!("Slot {slot}: "));
         let card = |(place, name): (usize, &str)| {
-            let (class, label, options) = match place < acceptors.len() {
-                true => ("sketch", format!("{slot}{name} voted for"), held.clone()),
-                false => (
-                    "sketch chosen",
-                    format!("{slot}Chosen value"),
-                    chosen.clone(),
-                ),
+            let (class, label, options) = if place < acceptors.len() {
+                ("sketch", format!("{slot}{name} voted for"), &held)
+            } else {
+                ("sketch chosen", format!("{slot}Chosen value"), &chosen)
             };
             html! {
                 <div {class} key={place}>
-                    <Choice {label} class="above" {options} value={get(first + place)} onchoose={set(first + place)} />
+                    <Choice {label} class="above" options={options.clone()} value={get(first + place)} onchoose={set(first + place)} />
                 </div>
             }
         };

@@ -149,9 +149,8 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     };
     // The panel stays open when another scenario is opened. If the new protocol lacks the chosen property, use the
     // default.
-    let has = properties(protocol)
-        .iter()
-        .any(|(name, _)| *name == bounds.property);
+    let offered = properties(protocol);
+    let has = offered.iter().any(|(name, _)| *name == bounds.property);
     let property = if has { &bounds.property } else { "" };
     if let Question::Duel(model) = bounds.question {
         let acceptors = scenario.setup.processes.iter();

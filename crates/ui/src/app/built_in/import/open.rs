@@ -60,10 +60,8 @@ impl Reading {
     /// Reads the next file. After the last one, opens those that were read, and validates the trace among them.
     fn go_on(self) {
         let count = self.read.len() as u32 + self.trace.length();
-        if let Some(file) = self
-            .files
-            .get(count)
-            .filter(|_| self.read.len() < MAX_FILES as usize)
+        if self.read.len() < MAX_FILES as usize
+            && let Some(file) = self.files.get(count)
         {
             return self.read(file);
         }
@@ -103,13 +101,12 @@ impl Reading {
         }
         // Also recognize a trace by its file name, because one node's trace may have no events, or only events with
         // unfamiliar names. But a file with a `processes` field is a scenario, whatever its name.
-        let is_named = [".log", ".jsonl", ".ndjson"]
-            .iter()
-            .any(|end| name.contains(end));
-        if text.as_ref().is_ok_and(|text| {
-            !is_text_script(&name, text)
-                && (is_log(text) || is_named && !text.contains("\"processes"))
-        }) {
+        let endings = [".log", ".jsonl", ".ndjson"];
+        let is_named = endings.iter().any(|end| name.contains(end));
+        if let Ok(text) = &text
+            && !is_text_script(&name, text)
+            && (is_log(text) || is_named && !text.contains("\"processes"))
+        {
             self.trace.push(&file);
             return self.go_on();
         }

@@ -109,7 +109,7 @@ fn validation(name: Rc<str>, answer: &JsValue, flags: &str) -> Validation {
     let counterexample = get(answer, "harm");
     let counterexample_run =
         text(&counterexample, "link").and_then(|link| Run::from_link(&link).ok());
-    let scenario = text(answer, "scenario");
+    let scenario = text(answer, "scenario").and_then(|text| Scenario::parse_json(&text).ok());
     Validation {
         name,
         verdict: field("verdict"),
@@ -126,20 +126,15 @@ fn validation(name: Rc<str>, answer: &JsValue, flags: &str) -> Validation {
             .filter_map(|it| it.as_string())
             .chain(options)
             .collect(),
-        scenario: scenario
-            .and_then(|text| Scenario::parse_json(&text).ok())
-            .map(Rc::new),
+        scenario: scenario.map(Rc::new),
     }
 }
 
 /// Returns a position in the trace, such as "line 6", or "a.log, line 6" if there are several files.
 fn place(of: &JsValue) -> Option<String> {
-    let file = text(of, "file").map(|file| file + ", ").unwrap_or_default();
-    Some(format!(
-        "{file}{} {}",
-        text(of, "unit")?,
-        number(of, "line")? as u32
-    ))
+    let file = text(of, "file").map_or_default(|file| file + ", ");
+    let (unit, line) = (text(of, "unit")?, number(of, "line")? as u32);
+    Some(format!("{file}{unit} {line}"))
 }
 
 /// Clears the options of trace validation unless their field is visible, because they were meant for an earlier trace.

@@ -77,13 +77,9 @@ fn Reached(props: &ReachedProps) -> Html {
             return;
         }
         // Keep the entries of all other challenges.
-        let others = record
-            .split(' ')
-            .filter(|entry| fewest(entry, id).is_none());
-        let all: Vec<String> = others
-            .map(str::to_owned)
-            .chain([format!("{id}:{moves}")])
-            .collect();
+        let mut all = Vec::from_iter(record.split(' ').filter(|it| fewest(it, id).is_none()));
+        let own = format!("{id}:{moves}");
+        all.push(&own);
         write(STORAGE_KEY, all.join(" ").trim_start());
     });
     Html::default()

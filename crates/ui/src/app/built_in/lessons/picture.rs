@@ -52,12 +52,9 @@ pub fn picture(scenario: &Scenario) -> Html {
         }
     });
     let log = LogTable::of(&cluster, SLOTS).map(|table| log(&look, &table));
-    let broken = cluster
-        .invariants()
-        .any(|(_, failure)| failure.is_some())
-        .then_some("broken");
+    let is_broken = cluster.invariants().any(|(_, failure)| failure.is_some());
     html! {
-        <svg class={classes!("picture", broken)} viewBox={format!("0 0 {} {}", px(WIDTH), px(HEIGHT))} aria-hidden="true">
+        <svg class={classes!("picture", is_broken.then_some("broken"))} viewBox={format!("0 0 {} {}", px(WIDTH), px(HEIGHT))} aria-hidden="true">
             if let Some(log) = log {
                 { log }
             } else {

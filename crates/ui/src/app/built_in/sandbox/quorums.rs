@@ -212,9 +212,7 @@ fn shape_button(
 /// Returns the labels and definitions of the predefined quorum shapes, if there are enough acceptors for them.
 fn shapes(setup: &Setup) -> Vec<(&'static str, String)> {
     let acceptors = setup.ids().filter(|&id| setup.spec(id).roles.acceptor);
-    let names: Vec<String> = acceptors
-        .map(|id| setup.spec(id).name.to_string())
-        .collect();
+    let names = Vec::from_iter(acceptors.map(|id| setup.spec(id).name.to_string()));
     let half = names.len().div_ceil(2);
     if names.len() < 4 {
         return Vec::new();
@@ -244,21 +242,18 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
     let (phase1, promises) = phase(&texts[0], t!("Phase 1 quorums"))?;
     let (phase2, votes) = phase(&texts[1], t!("Phase 2 quorums"))?;
     let mut weights = Vec::new();
-    for part in texts[2]
-        .split(',')
-        .map(str::trim)
-        .filter(|part| !part.is_empty())
-    {
-        let read = part.rsplit_once('=');
-        let read = read.and_then(|(name, weight)| {
-            Some((acceptor(name.trim())?, weight.trim().parse::<u16>().ok()?))
-        });
-        let weight = read.ok_or_else(|| {
-            t!(
-                "Weights: {entry} must be an acceptor and a number, as in A=2.",
-                entry = format!("{part:?}")
-            )
-        })?;
+    let weight = |entry: &str| {
+        let (name, weight) = entry.rsplit_once('=')?;
+        Some((acceptor(name.trim())?, weight.trim().parse::<u16>().ok()?))
+    };
+    let entries = texts[2].split(',').map(str::trim);
+    for entry in entries.filter(|entry| !entry.is_empty()) {
+        let Some(weight) = weight(entry) else {
+            let entry = format!("{entry:?}");
+            return Err(t!(
+                "Weights: {entry} must be an acceptor and a number, as in A=2."
+            ));
+        };
         weights.push(weight);
     }
     weights.retain(|(_, weight)| *weight != 1);

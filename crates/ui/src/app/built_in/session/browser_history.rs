@@ -24,11 +24,8 @@ impl HistoryEntry {
     /// Encodes the entry as the state of a history entry. The scenario's id comes last, so it may contain spaces.
     fn write(&self) -> JsValue {
         let screen = self.screen.name();
-        format!(
-            "{screen} {} {} {}",
-            self.run.0, self.challenge, self.scenario
-        )
-        .into()
+        let (RunId(run), challenge, scenario) = (self.run, &self.challenge, &self.scenario);
+        format!("{screen} {run} {challenge} {scenario}").into()
     }
 
     /// Parses the state of a history entry. Returns `None` if another page wrote it.
@@ -102,14 +99,12 @@ impl HistoryTracker {
 pub fn use_browser_history(page: &UseReducerHandle<Page>, on: bool) {
     let noted = use_mut_ref(HistoryTracker::default);
     let tracker = noted.clone();
-    use_effect_with(
-        (HistoryEntry::of(page), page.revision),
-        move |(entry, _)| {
-            if on && let Some(history) = history() {
-                tracker.borrow_mut().note(&history, entry);
-            }
-        },
-    );
+    let shown = (HistoryEntry::of(page), page.revision);
+    use_effect_with(shown, move |(entry, _)| {
+        if on && let Some(history) = history() {
+            tracker.borrow_mut().note(&history, entry);
+        }
+    });
     let dispatch = page.dispatcher();
     use_effect_with((), move |()| {
         on_window("popstate", move |event| {

@@ -127,7 +127,7 @@ fn sessions_of_other_tabs() -> Vec<String> {
 
 /// Returns the keys of all recovered sessions, whether unreadable or replaced.
 pub fn recovered_sessions() -> Vec<String> {
-    let mut names = storage().map_or_else(Vec::new, |it| keys(&it));
+    let mut names = storage().map_or_default(|it| keys(&it));
     names.retain(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER));
     names
 }

@@ -24,15 +24,11 @@ fn take_clicked() -> Vec<String> {
     }
     let is_clicked = |name: &String| {
         let checkbox = find::<HtmlInputElement>(&format!(".idle [value='{name}']:checked"));
-        checkbox
-            .map(|checkbox| checkbox.set_checked(false))
-            .is_some()
+        checkbox.inspect(|it| it.set_checked(false)).is_some()
     };
     let processes = first().setup.processes.into_iter();
-    processes
-        .map(|spec| spec.name.to_string())
-        .filter(is_clicked)
-        .collect()
+    let names = processes.map(|spec| spec.name.to_string());
+    names.filter(is_clicked).collect()
 }
 
 /// Returns the time at which the first click has frozen the picture's animation, and forgets it.
@@ -51,10 +47,8 @@ pub fn Demo() -> Html {
     let page =
         use_reducer_eq(|| Page::demo(&take_clicked(), take_elapsed(), prefers_reduced_motion));
     let (painter, svg, dispatch) = (use_painter(&page), use_node_ref(), page.dispatcher());
-    let restart = press_all(
-        &dispatch,
-        [TimeAction::Restart, TimeAction::Play].map(Action::Time),
-    );
+    let restart = [TimeAction::Restart, TimeAction::Play].map(Action::Time);
+    let restart = press_all(&dispatch, restart);
     let caption = Look::of(&page.run()).prose(&page.demo_caption());
     html! {
         <>

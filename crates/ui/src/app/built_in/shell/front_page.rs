@@ -96,9 +96,9 @@ pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
     });
     use_effect_with(seen, |&seen| show_front(seen));
     let place = (seen && *is_touched).then(|| find::<Element>("#front .live"));
-    place.flatten().map_or_else(Html::default, |place| {
-        create_portal(html! { <Demo /> }, place)
-    })
+    place
+        .flatten()
+        .map_or_default(|place| create_portal(html! { <Demo /> }, place))
 }
 
 /// Returns whether the front page takes this key. It covers the playground, so it takes all keys except `?` for Help.

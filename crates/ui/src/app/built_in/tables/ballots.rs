@@ -103,11 +103,9 @@ pub(super) fn ballots(
         true => html! { <td class="none">{ t!("No ballot has started.") }</td> },
         false => table.columns.iter().map(|it| head(&look, it)).collect(),
     };
+    let corner = html! { <span class="unseen">{ t!("acceptor") }</span> };
     let grid = Grid {
-        head: (
-            html! { <span class="unseen">{ t!("acceptor") }</span> },
-            heads,
-        ),
+        head: (corner, heads),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
         legend: keys.chain(table.source.iter().map(source)).collect(),
@@ -151,12 +149,8 @@ fn AcceptorRow(props: &AcceptorRowProps) -> Html {
         html! { <td {key} {class}>{ entry(it, says, props.tab_stop.map(|stop| it.event == stop)) }</td> }
     };
     let cells = props.row.cells.iter().zip(&*props.columns).map(cell);
-    grid::row(
-        props.name.clone(),
-        props.row.is_up,
-        Classes::new(),
-        cells.collect(),
-    )
+    let name = props.name.clone();
+    grid::row(name, props.row.is_up, Classes::new(), cells.collect())
 }
 
 /// Draws a ballot's heading with its value. If the proposer had to adopt that value, its own value comes first.
@@ -245,15 +239,9 @@ fn move_focus(event: KeyboardEvent) {
     event.stop_propagation();
     let column = successors(closest(&event, "td"), Element::previous_element_sibling).count();
     let selectors = [format!("td:nth-child({column}) button"), "button".into()];
-    let entry = |it: Element| {
-        selectors
-            .iter()
-            .find_map(|selector| it.query_selector(selector).ok()?)
-    };
-    let target = successors(closest(&event, unit), next)
-        .skip(1)
-        .find_map(entry);
-    if let Some(target) = target.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        let _ = target.focus();
+    let entry = |it: Element| selectors.iter().find_map(|of| it.query_selector(of).ok()?);
+    let mut following = successors(closest(&event, unit), next).skip(1);
+    if let Some(target) = following.find_map(entry) {
+        let _ = target.unchecked_ref::<HtmlElement>().focus();
     }
 }

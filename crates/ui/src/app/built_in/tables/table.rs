@@ -114,13 +114,10 @@ fn state(cluster: &Cluster, row: &Row, ledger: &Ledger, known: bool) -> String {
 /// Returns the classes that mark a server's row as removed, as leading with a quorum, or as dimmed because the lesson's
 /// current caption is `about` other processes.
 fn row_classes(cluster: &Cluster, row: &Row, about: &[About]) -> Classes {
+    let leads = row.up && row.leads.is_some_and(|(_, leads)| leads);
     classes!(
         Any::has_left(cluster, row.id).then_some("removed"),
-        row.leads
-            .filter(|&(_, leads)| leads
-                && row.up
-                && shortfall(cluster, row.id, Role::Leader).is_none())
-            .map(|_| "leads"),
+        (leads && shortfall(cluster, row.id, Role::Leader).is_none()).then_some("leads"),
         (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
     )
 }
@@ -137,10 +134,7 @@ fn highlight_slot(painter: &Rc<Painter>, is_over: bool) -> Callback<PointerEvent
 /// Draws the legend of an entry's states.
 fn legend() -> Html {
     let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ label(state) }</span> };
-    [State::Voted, State::Chosen, State::Executed]
-        .map(sign)
-        .into_iter()
-        .collect()
+    Html::from_iter([State::Voted, State::Chosen, State::Executed].map(sign))
 }
 
 /// Draws the row that shows each slot's acceptors, once the membership has changed.
@@ -154,11 +148,8 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
     let span = |columns: &[Column]| {
         let members = first_slot(&columns[0]).map_or(t!("not known yet").into(), |from| {
             let members = all.at(from).quorums.acceptors().iter();
-            members
-                .map(|id| look.names.process(id))
-                .map(|name| Phrase(vec![name]).to_string())
-                .collect::<Vec<_>>()
-                .join(" ")
+            let name = |id| Phrase(vec![look.names.process(id)]).to_string();
+            Vec::from_iter(members.map(name)).join(" ")
         });
         html! { <td colspan={columns.len().to_string()} title={members.clone()}><div>{ members }</div></td> }
     };
@@ -227,20 +218,12 @@ fn cell(
             && (1..column.slot).contains(executed)
             && row.cells.iter().all(|it| it.vote.is_none())
     };
-    let empty = || {
-        (
-            row.executed
-                .filter(lags)
-                .map_or(String::new(), |slot| t!("← at slot\u{a0}{slot}")),
-            String::new(),
-        )
+    let command = match (vote, row.executed.filter(lags)) {
+        (Some(vote), _) => cluster.text(vote.value).to_string(),
+        (None, Some(slot)) => t!("← at slot\u{a0}{slot}"),
+        (None, None) => String::new(),
     };
-    let (command, ballot) = vote.map_or_else(empty, |vote| {
-        (
-            cluster.text(vote.value).to_string(),
-            look.names.ballot_text(vote.ballot),
-        )
-    });
+    let ballot = vote.map_or_default(|vote| look.names.ballot_text(vote.ballot));
     let (words, number) = match vote {
         Some(vote) => in_cell(cluster, vote.value),
         None => (command.clone(), ""),

@@ -32,9 +32,8 @@ fn content(page: &Page, dispatch: &Dispatch) -> Html {
     let check_own = {
         let (dispatch, again) = (dispatch.clone(), again.clone());
         Callback::from(move |_: MouseEvent| {
-            let text = find::<HtmlTextAreaElement>(".your-trace textarea")
-                .map(|field| field.value())
-                .unwrap_or_default();
+            let field = find::<HtmlTextAreaElement>(".your-trace textarea");
+            let text = field.map_or_default(|field| field.value());
             match again.clone().filter(|_| text.is_empty()) {
                 Some(files) => validate(files, &dispatch),
                 None => check("Your trace", &text, &dispatch),
