@@ -15,14 +15,13 @@ use crate::app::panels::tabs::panel_toggle;
 use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Dispatch, Page, Tab, violation};
+use crate::app::state::{Dispatch, Page, Tab, has_tools, violation};
 use crate::app::timeline::{chart, chosen_view};
 use crate::app::widgets::buttons::press;
 use crate::base::t;
 use crate::view::address::Controls;
 
 use super::bar::{bar, open, open_in_playground};
-use crate::app::state::has_tools;
 
 /// Draws an embed with the controls that its URL asks for. `timeline` is shown only with full controls.
 pub fn embedded(

@@ -7,16 +7,16 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::app::rich_text::with_label;
-use crate::app::state::DeliveryAction;
+use crate::app::state::{
+    Action, DeliveryAction, Dispatch, HistoryAction, ManualDelivery, NarrateAction, OpenAction,
+    Page, TimeAction,
+};
 use crate::base::{decimal, hundredths, t};
 
 use super::painter::Painter;
 use super::scrubber::scrubber;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::after_rendering;
-use crate::app::state::{
-    Action, Dispatch, HistoryAction, ManualDelivery, NarrateAction, OpenAction, Page, TimeAction,
-};
 use crate::app::widgets::buttons::{IconButton, press, sender};
 use crate::app::widgets::calm::calm;
 use crate::app::widgets::choice::Choice;

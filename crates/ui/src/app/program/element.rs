@@ -17,8 +17,7 @@ use crate::app::embed::element_event;
 use crate::app::state::program::{CodeAction, Document};
 use crate::app::state::{Action, ClusterAction, Page, TimeAction};
 use crate::base::shorten;
-use crate::history::Run;
-use crate::history::RunId;
+use crate::history::{Run, RunId};
 use crate::simulation::{Fact, Names, refusal};
 
 fn to_js(value: &Value) -> JsValue {

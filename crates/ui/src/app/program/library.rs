@@ -15,8 +15,7 @@ use crate::app::widgets::buttons::{press, press_all, sender};
 use crate::app::widgets::dialog::{close, dialog};
 use crate::base::shorten;
 use crate::history::Run;
-use crate::scenario::Origin;
-use crate::scenario::limits;
+use crate::scenario::{Origin, limits};
 
 /// Draws the library and its button, which shows the title of the open document.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {

@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 
 use web_sys::Storage;
 
-use crate::app::browser::storage::delete;
-use crate::app::browser::storage::{keys, storage as local_storage, tab_storage};
+use crate::app::browser::storage::{delete, keys, storage as local_storage, tab_storage};
 use crate::app::state::program::{Catalog, Document};
 use crate::base::shorten;
 

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
-use crate::app::playback::controls::toggle_manual_delivery;
+use crate::app::playback::controls::{SPEEDS, toggle_manual_delivery};
 use crate::base::mark;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
@@ -18,7 +18,6 @@ use crate::app::browser::focus::{
 };
 use crate::app::dock::palette::VALUE_FIELDS;
 use crate::app::dock::{TARGETS, toggle_tool};
-use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
 use crate::app::stage::{ZOOM_STEP, zoom};

@@ -7,8 +7,7 @@ use std::sync::Arc;
 use super::caption::Lookahead;
 use super::experiment_forecast::ExperimentForecast;
 use crate::history::{Run, RunId};
-use crate::protocol::Invariant;
-use crate::protocol::{AnyMutation, ProtocolName};
+use crate::protocol::{AnyMutation, Invariant, ProtocolName};
 use crate::scenario::{Narration, Scenario};
 use crate::simulation::{Cluster, Command, Millis, Names, Roles, Setup};
 use crate::state::{

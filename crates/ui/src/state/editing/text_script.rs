@@ -7,8 +7,7 @@ use crate::base::t;
 use crate::scenario::text::{Compiled, EMPTY_NOTE, check_size};
 use crate::scenario::{Authoring, View};
 
-use crate::state::Tab;
-use crate::state::{LessonAction, Page, Runs};
+use crate::state::{LessonAction, Page, Runs, Tab};
 
 impl Page {
     /// Returns the typed script, if it describes the current run.

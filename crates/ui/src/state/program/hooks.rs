@@ -12,19 +12,16 @@ use super::checks::missing_role;
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
 use super::{CodeAction, Editor};
-use crate::compare::Comparison;
-use crate::compare::{Side, Standing};
+use crate::compare::{Comparison, Side, Standing};
 use crate::history::Run;
 use crate::protocol::AnyMutation;
 use crate::scenario::{About, Narration, Origin, Scenario};
-use crate::simulation::Millis;
-use crate::simulation::{Cluster, Names, Roles};
+use crate::simulation::{Cluster, Millis, Names, Roles};
 use crate::state::editing::manual_delivery::script_names_messages;
 use crate::state::{
-    Action, Advice, Build, Comparing, DeliveryAction, Dialog, Editing, HistoryAction, Lessons,
-    ManualDelivery, Runs, shown_branch,
+    Action, Advice, Build, Comparing, DeliveryAction, Dialog, Editing, Experiment, HistoryAction,
+    Lessons, ManualDelivery, OpenAction, Page, Runs, shown_branch,
 };
-use crate::state::{Experiment, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
 use crate::view::table::Tone;

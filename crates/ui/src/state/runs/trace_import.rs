@@ -1,8 +1,7 @@
 //! The reducer for trace validation: tracks the import of a trace, and shows its replay. A *trace* is a file of events
 //! from the user's own Paxos implementation.
 
-use crate::scenario::Scenario;
-use crate::scenario::TRACE;
+use crate::scenario::{Scenario, TRACE};
 use crate::view::wrong_line::wrong_line;
 
 use crate::state::{Dialog, Page, TimeAction, TraceAction, TraceState, Validation};

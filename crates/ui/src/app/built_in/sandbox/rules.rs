@@ -10,8 +10,9 @@ use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
 use crate::app::panels::sheet::lower_sheet;
 use crate::app::rich_text::with_space;
-use crate::app::state::Suggestion;
-use crate::app::state::{Action, ClusterAction, CompareAction, Dispatch, Page, TimeAction};
+use crate::app::state::{
+    Action, ClusterAction, CompareAction, Dispatch, Page, Suggestion, TimeAction,
+};
 use crate::app::widgets::buttons::{button, press};
 use crate::base::i18n::translate;
 use crate::base::t;

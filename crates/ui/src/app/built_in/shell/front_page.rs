@@ -9,7 +9,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::state::{Page, Screen};
+use crate::app::state::{Action, Dialog, Dispatch, LessonAction, OpenAction, Page, Screen};
 use crate::scenario::COURSE;
 use crate::scenario::text::example;
 
@@ -19,7 +19,6 @@ use crate::protocol::ProtocolName;
 use crate::app::browser::dom::{closest_attribute, find, root, set_on_root};
 use crate::app::browser::focus::{focus, focus_next_button};
 
-use crate::app::state::{Action, Dialog, Dispatch, LessonAction, OpenAction};
 use crate::app::widgets::dialog::open;
 
 /// Returns whether the front page is shown. Initially `www/start` decides that.
