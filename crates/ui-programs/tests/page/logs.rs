@@ -85,6 +85,15 @@ fn chaos_does_not_break_raft() {
 }
 
 #[test]
+fn skipping_ahead_injects_chaos_into_a_program() {
+    let mut user = example("raft");
+    user.edit(ClusterAction::SetChaos(true));
+    run_to(&mut user, 2_000);
+    assert_eq!(user.time(), 2_000);
+    assert!(user.run().commands().count() > 2);
+}
+
+#[test]
 fn a_program_without_a_log_has_no_table() {
     assert!(!Active::has_table(example("caspaxos").run().cluster()));
 }

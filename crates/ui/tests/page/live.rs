@@ -86,21 +86,23 @@ fn chaos_is_recorded_like_the_users_own_commands() {
 
 #[test]
 fn skipping_ahead_meets_the_same_faults_as_playing() {
-    let end = Millis(1_000);
-    let [mut playing, mut skipping] = [(); 2].map(|()| User::open("speed=16"));
-    playing.edit(ClusterAction::SetChaos(true));
-    playing.wait_until("the end has passed", |user| {
-        user.run().cluster().now() > end
-    });
-    skipping.edit(ClusterAction::SetChaos(true));
-    skipping.act(Action::Time(TimeAction::RunTo(end)));
-    let [played, skipped] = [playing, skipping].map(|user| {
-        let run = user.run();
-        let commands = run.commands().filter(|(at, _)| at.time <= end);
-        Vec::from_iter(commands.map(|(at, command)| (at.time, command.clone())))
-    });
-    assert!(played.len() > 2, "{played:?}");
-    assert_eq!(skipped, played);
+    for start in [|| User::open("speed=16"), live] {
+        let end = Millis(1_000);
+        let [mut playing, mut skipping] = [start(), start()];
+        playing.edit(ClusterAction::SetChaos(true));
+        playing.wait_until("the end has passed", |user| {
+            user.run().cluster().now() > end
+        });
+        skipping.edit(ClusterAction::SetChaos(true));
+        skipping.act(Action::Time(TimeAction::RunTo(end)));
+        let [played, skipped] = [playing, skipping].map(|user| {
+            let run = user.run();
+            let commands = run.commands().filter(|(at, _)| at.time <= end);
+            Vec::from_iter(commands.map(|(at, command)| (at.time, command.clone())))
+        });
+        assert!(played.len() > 2, "{played:?}");
+        assert_eq!(skipped, played);
+    }
 }
 
 #[test]

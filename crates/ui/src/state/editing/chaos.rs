@@ -20,7 +20,9 @@ pub(in crate::state) fn violation(run: &Run) -> Option<String> {
 /// Runs until the time `at`, and injects a random fault if one is possible.
 pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
-    if let Some(fault) = run.cluster().fault(run.scenario().setup.seed) {
+    if !run.is_waiting()
+        && let Some(fault) = run.cluster().fault(run.scenario().setup.seed)
+    {
         run.apply(fault);
     }
 }
@@ -32,7 +34,7 @@ impl Page {
         has_tools() && self.sandbox.chaos == Some(run.id()) && !run.cluster().is_in_hand()
     }
 
-    /// Returns when the next fault is due, if that is before the next event. Returns `None` while the recorded past is
+    /// Returns when the next fault is due, unless an event comes earlier. Returns `None` while the recorded past is
     /// replayed, which already has its faults.
     pub(in crate::state) fn next_fault(&self, run: &Run) -> Option<Millis> {
         let is_live = self.has_chaos(run)
@@ -42,7 +44,7 @@ impl Page {
             // fault is due.
             && !run.is_waiting();
         let at = is_live.then(|| run.cluster().next_fault_at())?;
-        run.next_due().is_none_or(|due| at < due).then_some(at)
+        run.next_due().is_none_or(|due| at <= due).then_some(at)
     }
 
     /// Returns when the next event or fault is due.
