@@ -211,14 +211,17 @@ fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
 
 #[test]
 fn a_failing_run_continues_the_users_own_where_that_is_enough() {
-    for (isolated, notice) in [("P Q", "cut links"), ("P", "cut links"), ("L", "repeated")] {
+    for notice in ["cut links", "repeated"] {
         let mut user = duel();
-        if isolated == "L" {
-            user.propose("Q", "World");
-        }
         user.play();
-        let groups = vec![isolated.split(' ').map(|name| user.id(name)).collect()];
-        user.edit(ClusterAction::Do(Command::Partition { groups }));
+        let process = user.id("Q");
+        if notice == "cut links" {
+            let groups = vec![vec![process]];
+            user.edit(ClusterAction::Do(Command::Partition { groups }));
+        } else {
+            user.crash("Q");
+            user.edit(ClusterAction::Do(Command::Restart { process }));
+        }
         user.edit(ClusterAction::SetMutation(
             Mutation::OwnValueAlways.into(),
             true,
@@ -228,7 +231,7 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
         assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));
         assert!(
             user.page.feedback.notices[0].text.contains(notice),
-            "{isolated}"
+            "{notice}"
         );
         user.settle();
         assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
