@@ -163,7 +163,8 @@ fn use_search(
             search.set(now);
             if ended && let Some(running) = running.upgrade() {
                 // Defer the drop, because the worker owns the closure that is running now.
-                gloo_timers::callback::Timeout::new(0, move || drop(running.take())).forget();
+                let finished = running.take();
+                gloo_timers::callback::Timeout::new(0, move || drop(finished)).forget();
             }
         })
     };
