@@ -96,6 +96,10 @@ impl Page {
         }
         let found = self.run().built_in().and_then(continued_to_failure);
         let Some((found, why)) = found else {
+            let why = t!(
+                "Continuing your run does not show the bug, so the model checker tries other schedules."
+            );
+            self.notify(why.into());
             return self.start_check();
         };
         let given = self.run().commands().count();
@@ -109,6 +113,7 @@ impl Page {
         if let Some(run) = self.run_to_command().built_in_mut() {
             *run = continued;
         }
+        self.sync_clock();
         (self.stage.selected, self.sandbox.chaos) = (None, None);
         self.end_tool();
         self.time.past_end = true;
