@@ -12,9 +12,9 @@ use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 
 /// The most marks that fit side by side on the slider.
-const MAX_MARKS_ACROSS: u64 = 40;
+const MAX_MARKS_ACROSS: u64 = 26;
 /// The same on a phone, whose sandbox has a short slider.
-const MAX_MARKS_ON_PHONE: u64 = 11;
+const MAX_MARKS_ON_PHONE: u64 = 7;
 /// The slider snaps to a mark from this fraction of its length away.
 const SNAPS_ACROSS: u64 = 80;
 /// The width of the slider's thumb in pixels, as in `transport.css`.

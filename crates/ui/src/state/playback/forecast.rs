@@ -30,8 +30,8 @@ const MAX_MARKS: usize = 40;
 /// The most characters of a value on a band.
 const MAX_BAND_CHARS: usize = 12;
 
-/// What a mark on the scrubber stands for, least important first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
+/// What a mark on the scrubber stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
     /// A note of a lesson or narration.
     Note,
@@ -46,22 +46,42 @@ pub enum Mark {
 }
 
 impl Mark {
-    /// Leaves out each mark that would overlap a more important one, and merges those of one kind that would overlap.
-    /// Each result has the number of marks that it stands for. Notes' dots are small enough to stand side by side.
+    /// All kinds, the most important first.
+    const BY_IMPORTANCE: [Self; 5] = [
+        Self::Conflict,
+        Self::Fault,
+        Self::Choice,
+        Self::Repair,
+        Self::Note,
+    ];
+
+    /// Merges the marks of one kind that would overlap, and returns each with its position and the number of marks that
+    /// it stands for. A mark steps aside for a more important one, and is left out if there is no room beside that.
+    /// Notes' dots are small enough to overlap each other, and never move.
     pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<(Self, Millis, usize)> {
         let mut shown: Vec<(Self, Millis, usize)> = Vec::new();
-        for &(mark, at) in marks {
-            let is_near = |other: Millis| other.0.abs_diff(at.0) < gap;
-            let is_covered = marks
-                .iter()
-                .any(|&(kind, other)| kind > mark && is_near(other));
-            let earlier = shown
-                .iter_mut()
-                .find(|(kind, other, _)| *kind == mark && mark != Self::Note && is_near(*other));
-            if let Some((.., count)) = earlier {
-                *count += 1;
-            } else if !is_covered {
-                shown.push((mark, at, 1));
+        for mark in Self::BY_IMPORTANCE {
+            for &(_, Millis(mut at)) in marks.iter().filter(|(kind, _)| *kind == mark) {
+                let near = |at: u64| {
+                    shown.iter().position(|&(kind, Millis(other), _)| {
+                        kind != Self::Note && other.abs_diff(at) < gap
+                    })
+                };
+                if let Some((kind, Millis(other), _)) = near(at).map(|index| shown[index])
+                    && kind != mark
+                    && mark != Self::Note
+                {
+                    at = if at < other {
+                        other.saturating_sub(gap)
+                    } else {
+                        other + gap
+                    };
+                }
+                match near(at).map(|index| &mut shown[index]) {
+                    Some((kind, _, count)) if *kind == mark => *count += 1,
+                    Some(_) => {}
+                    None => shown.push((mark, Millis(at), 1)),
+                }
             }
         }
         shown
@@ -181,13 +201,7 @@ impl Forecast {
             );
         }
         // Keep only the last `MAX_MARKS` marks of each kind.
-        for kind in [
-            Mark::Note,
-            Mark::Fault,
-            Mark::Repair,
-            Mark::Choice,
-            Mark::Conflict,
-        ] {
+        for kind in Mark::BY_IMPORTANCE {
             let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
             marks.retain(|(its, _)| {
                 excess -= usize::from(*its == kind);
@@ -294,24 +308,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mark_stands_for_the_later_or_lesser_ones_that_it_would_touch() {
+    fn marks_merge_with_their_kind_and_step_aside_for_others() {
+        use Mark::{Choice, Fault, Note, Repair};
         let marks = [
-            (Mark::Fault, 0),
-            (Mark::Choice, 4),
-            (Mark::Fault, 9),
-            (Mark::Fault, 10),
-            (Mark::Note, 25),
-            (Mark::Choice, 30),
-            (Mark::Note, 40),
-            (Mark::Note, 41),
+            (Fault, 0),
+            (Choice, 4),
+            (Fault, 9),
+            (Fault, 10),
+            (Note, 25),
+            (Choice, 30),
+            (Note, 40),
+            (Note, 41),
+            (Repair, 68),
+            (Fault, 70),
         ];
-        let marks = marks.map(|(mark, at)| (mark, Millis(at)));
+        let spaced = [
+            (Fault, 0, 2),
+            (Fault, 10, 1),
+            (Fault, 70, 1),
+            (Choice, 30, 1),
+            (Repair, 60, 1),
+            (Note, 40, 1),
+            (Note, 41, 1),
+        ];
         assert_eq!(
-            Mark::spaced(&marks, 10),
-            [(0, 2), (3, 1), (5, 1), (6, 1), (7, 1)].map(|(index, count)| {
-                let (mark, at) = marks[index];
-                (mark, at, count)
-            })
+            Mark::spaced(&marks.map(|(mark, at)| (mark, Millis(at))), 10),
+            spaced.map(|(mark, at, count)| (mark, Millis(at), count))
         );
     }
 }
