@@ -106,6 +106,15 @@ fn skipping_ahead_meets_the_same_faults_as_playing() {
 }
 
 #[test]
+fn undo_turns_chaos_off() {
+    let mut user = live();
+    user.edit(ClusterAction::SetChaos(true));
+    user.wait_until("there is a fault", |user| user.run().is_touched());
+    user.undo();
+    assert!(!user.page.has_chaos(&user.run()));
+}
+
+#[test]
 fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
     let mut user = User::open("speed=16");
     user.edit(ClusterAction::SetMutation(

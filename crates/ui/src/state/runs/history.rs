@@ -197,6 +197,8 @@ impl Page {
 
     pub(in crate::state) fn undo(&mut self) {
         if self.command_to_undo(&self.session.borrow()).is_some() {
+            // Chaos would give the undone command again.
+            self.sandbox.chaos = None;
             // The proposals of a picked future are not the user's.
             let is_own = self.future_caption(&self.run()).is_none();
             let before = if is_own { self.proposals() } else { Vec::new() };
