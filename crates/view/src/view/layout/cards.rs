@@ -337,10 +337,13 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
     // less margin. This solves `margin + share * (whole - 2 * margin) = need`.
     let margin =
         |need: f64, share: f64, whole: f64| ((need - share * whole) / (1.0 - 2.0 * share)).max(0.0);
+    // A ring does not reach as far up and down as the rows of proposers and learners do.
+    let is_ring = are_servers(nodes.iter().map(|(roles, _)| *roles));
+    let above = if is_ring { 56.0 } else { 72.0 };
     let (across, down) = match is_upright(size) {
         true => (
             margin(41.0, 0.115, width),
-            margin(72.0 * scale, 0.09, height),
+            margin(above * scale, 0.09, height),
         ),
         false => {
             let need = within(width / 8.2, 74.0, 116.0) * scale;

@@ -25,6 +25,13 @@ pub struct Resting {
     pub share: f64,
 }
 
+impl Resting {
+    /// Returns whether the message has a position to stay close to. One that is held or has just been sent has none.
+    fn is_moving(&self) -> bool {
+        self.share > 0.0 && !self.held
+    }
+}
+
 /// The resting position of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pose {
@@ -97,8 +104,13 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
             layout.label_one(&group, SLIDE);
         }
     }
-    for index in 0..messages.len() {
-        layout.label_one(&[index], NUDGE);
+    for (index, message) in messages.iter().enumerate() {
+        // Markers make room only for a label that may have been in sight before the pause.
+        if message.is_moving() {
+            layout.label_one(&[index], NUDGE);
+        } else {
+            layout.place(index, true, STEPS);
+        }
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,
@@ -149,9 +161,7 @@ impl Layout<'_> {
     fn place(&mut self, index: usize, labelled: bool, reach: i32) -> bool {
         let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
-        // A message that has just been sent, or is held, has no position to be true to.
-        let is_moving = message.share > 0.0 && !message.held;
-        let reach = if is_moving { reach } else { STEPS };
+        let reach = if message.is_moving() { reach } else { STEPS };
         let home = if message.share > 0.0 {
             // A moving label stops short of both ends, by as much as it is longer than a marker.
             let (Way { start, end }, inner) = (message.way, label_way(message.way, (w, h)).start);
@@ -301,6 +311,29 @@ mod tests {
             poses.iter().all(|pose| (pose.at.y - 128.0).abs() <= 40.0),
             "{poses:?}"
         );
+    }
+
+    #[test]
+    fn a_pause_leaves_a_label_where_it_was_and_moves_the_marker_under_it() {
+        let way = Way {
+            start: Point { x: 0.0, y: 50.0 },
+            end: Point { x: 600.0, y: 50.0 },
+        };
+        let message = |alike, half, share| Resting {
+            way,
+            half,
+            alike,
+            held: false,
+            share,
+        };
+        let messages = [
+            message(0, (50.0, 13.0), 0.8),
+            message(1, (30.0, 13.0), 0.758),
+        ];
+        let poses = poses(&messages, &[], (600.0, 100.0));
+        let moving = label_way(way, (50.0, 13.0)).at(0.8);
+        assert_eq!(poses[0].below, 0);
+        assert!((poses[0].at.x - moving.x).abs() < 1.0, "{poses:?}");
     }
 
     #[test]

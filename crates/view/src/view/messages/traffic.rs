@@ -28,29 +28,41 @@ pub struct Label {
 /// Decides which labels are shown. At most one per group is, and none that sticks out of a picture of this size, or
 /// covers a `taken` area or another label. Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
-    show(labels, taken, size, &[false], |_| 0);
+    show(labels, taken, size, &[Round::First], |_| 0);
 }
 
 /// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy. A
-/// wider label has priority, because it carries a value.
+/// wider label has priority, because it carries a value. A label hides other messages only if its group has no better
+/// one.
 #[doc(hidden)]
 pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
-    let rounds: &[bool] = if labels.len() > MAX_WITH_REPEATS {
-        &[false]
+    let rounds: &[Round] = if labels.len() > MAX_WITH_REPEATS {
+        &[Round::First]
     } else {
-        &[false, true]
+        &[Round::FirstInClear, Round::First, Round::RepeatInClear]
     };
     show(labels, taken, size, rounds, |label| {
         (label.area.w / WIDTH_STEP) as u32
     });
 }
 
-/// Each of the `rounds` says whether it may show a second label of a group. Labels of higher `rank` go first.
+/// One pass over the labels. A label is *in the clear* if it hides no other message.
+#[derive(Clone, Copy, PartialEq)]
+enum Round {
+    /// Shows one label of each group, if it is in the clear.
+    FirstInClear,
+    /// Shows one label of each group.
+    First,
+    /// Shows any label that is in the clear.
+    RepeatInClear,
+}
+
+/// Labels of higher `rank` go first in each of the `rounds`.
 fn show(
     labels: &mut [Label],
     taken: &[Area],
     size: (f64, f64),
-    rounds: &[bool],
+    rounds: &[Round],
     rank: fn(&Label) -> u32,
 ) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
@@ -58,7 +70,8 @@ fn show(
     order.sort_by_cached_key(|(_, label)| {
         u64::MAX - 2 * u64::from(rank(label)) - u64::from(label.shown)
     });
-    for &repeats in rounds {
+    for &round in rounds {
+        let repeats = round == Round::RepeatInClear;
         for &(index, label) in &order {
             let clearance = if label.shown {
                 CLEARANCE_TO_STAY
@@ -70,7 +83,18 @@ fn show(
             let allows = |(_, other): &(usize, Label)| {
                 (repeats || other.group != label.group) && wide.covers(&other.area) == 0.0
             };
-            if label.area.is_inside(size) && chosen.iter().all(allows) && taken.iter().all(is_clear)
+            let hides = |&(other, Label { area, .. }): &(usize, &Label)| {
+                let marker = Area {
+                    w: clearance,
+                    h: clearance,
+                    ..*area
+                };
+                other != index && label.area.covers(&marker) > 0.0
+            };
+            if label.area.is_inside(size)
+                && chosen.iter().all(allows)
+                && taken.iter().all(is_clear)
+                && (round == Round::First || !order.iter().any(hides))
             {
                 chosen.push((index, *label));
             }
@@ -78,5 +102,34 @@ fn show(
     }
     for (index, label) in labels.iter_mut().enumerate() {
         label.shown = chosen.iter().any(|&(other, _)| other == index);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::view::geometry::Point;
+
+    #[test]
+    fn a_label_hides_other_messages_only_if_its_group_has_no_other() {
+        let shown = |messages: &[(usize, f64)]| {
+            let label = |&(group, x): &(usize, f64)| Label {
+                area: Area {
+                    at: Point { x, y: 50.0 },
+                    w: 50.0,
+                    h: 13.0,
+                },
+                group,
+                shown: false,
+            };
+            let mut labels = Vec::from_iter(messages.iter().map(label));
+            choose_all(&mut labels, &[], (600.0, 100.0));
+            Vec::from_iter(labels.iter().map(|label| label.shown))
+        };
+        assert_eq!(shown(&[(0, 100.0), (0, 120.0)]), [true, false]);
+        assert_eq!(
+            shown(&[(0, 100.0), (0, 120.0), (0, 300.0), (0, 500.0)]),
+            [false, false, true, true]
+        );
     }
 }

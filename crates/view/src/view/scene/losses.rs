@@ -95,6 +95,17 @@ impl Scene {
         run: &Run<P>,
         shown: &dyn Fn(Millis, MessageId) -> Option<Point>,
     ) -> Element {
+        let areas = self.cross_areas(placement, run, shown).into_iter();
+        Element::default().with_all(areas.map(|area| cross(area.at, placement)))
+    }
+
+    /// Returns the areas of those crosses. One cross stands for all that it would overlap.
+    pub fn cross_areas<P: Protocol>(
+        &self,
+        placement: Placement,
+        run: &Run<P>,
+        shown: &dyn Fn(Millis, MessageId) -> Option<Point>,
+    ) -> Vec<Area> {
         let cluster = run.cluster();
         // In manual delivery a unit of time is a whole action, so only the latest action's losses are recent. When it
         // ends, by a release of all messages, its losses are not.
@@ -114,6 +125,18 @@ impl Scene {
             };
             shown(event.at, envelope.id).or_else(end)
         });
-        Element::default().with_all(points.take(MAX_CROSSES).map(|at| cross(at, placement)))
+        let half = f64::from(size(placement));
+        let mut areas: Vec<Area> = Vec::new();
+        for at in points.take(MAX_CROSSES) {
+            let area = Area {
+                at,
+                w: half,
+                h: half,
+            };
+            if areas.iter().all(|other| area.covers(other) == 0.0) {
+                areas.push(area);
+            }
+        }
+        areas
     }
 }

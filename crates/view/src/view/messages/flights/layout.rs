@@ -170,11 +170,13 @@ pub(crate) fn lay_out<P: Described>(
         // With many messages, one label stands for its whole group. Quiet messages, such as heartbeats, never have a
         // label.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
-        let way = way(envelope, figure, frame);
+        let half = half(&label, frame);
+        let shown = if labelled { half } else { (SIGN, SIGN) };
+        let way = way(envelope, figure, frame, shown);
         flights.push(Flight {
             envelope: envelope.with_message(style),
             way,
-            half: half(&label, frame),
+            half,
             label,
             labelled,
             pose: Pose {
@@ -314,25 +316,27 @@ pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }
 
+/// Returns the path of a message whose label or marker has this half size.
 fn way<M>(
     envelope: &Envelope<M>,
     figure: impl Fn(ProcessId) -> (Point, Shape),
     frame: Frame,
+    (w, h): (f64, f64),
 ) -> Way {
-    if envelope.is_own() {
-        // A message from a process to itself is shown above that process, or beside it if the process is at the top of
-        // the stage.
-        let (Point { x, y }, shape) = figure(envelope.from);
-        let (above, aside) = (
-            y - shape.half_height() - SELF_MESSAGE_OFFSET,
-            shape.half_width() + SELF_MESSAGE_OFFSET,
-        );
-        let at = match above >= SIGN {
-            true => Point { x, y: above },
-            false if x + aside + SIGN <= frame.width => Point { x: x + aside, y },
-            false => Point { x: x - aside, y },
-        };
-        return Way { start: at, end: at };
+    if !envelope.is_own() {
+        return Way::between(figure(envelope.from), figure(envelope.to), GAP);
     }
-    Way::between(figure(envelope.from), figure(envelope.to), GAP)
+    // A message from a process to itself is shown above that process, or beside it if the process is at the top of the
+    // stage.
+    let (Point { x, y }, shape) = figure(envelope.from);
+    let above = y - shape.half_height() - SELF_MESSAGE_OFFSET;
+    let aside = shape.half_width() + SELF_MESSAGE_OFFSET + w - SIGN;
+    let at = if above >= h + GAP {
+        Point { x, y: above }
+    } else if x + aside + w <= frame.width {
+        Point { x: x + aside, y }
+    } else {
+        Point { x: x - aside, y }
+    };
+    Way { start: at, end: at }
 }
