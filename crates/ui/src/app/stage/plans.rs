@@ -41,9 +41,9 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// Returns labels for each process's next proposal and for the next fault, or in manual delivery for each process's
-/// next command, if they fit without covering a process or an area in `written`. A lesson has no labels, because its
-/// captions say what comes next.
+/// Returns labels for the next commands of each process and of the network, and for each sender's next dropped message,
+/// if it fits without covering a process or an area in `written`. A lesson has no labels, because its captions
+/// say what comes next.
 pub fn plans(
     page: &Page,
     run: &Run,
@@ -68,14 +68,15 @@ pub fn plans(
         if entry.is_none() || process.is_none() && !(labels_network && loses_messages(command)) {
             continue;
         }
-        let is_fault = !is_manual && !matches!(command, Command::Propose { .. });
-        let owner = if is_fault { None } else { process };
-        // A value that the user has typed is about to replace the script's.
-        if known.contains(&owner) || process.is_some_and(|id| !page.draft(id).is_empty()) {
+        // Label only a process's first proposal and its first other command. A value that the user has typed is about
+        // to replace the script's.
+        let beside = process.or(sender_of_dropped(command));
+        let is_proposal = !is_manual && matches!(command, Command::Propose { .. });
+        let kind = (process, beside, is_proposal);
+        if known.contains(&kind) || process.is_some_and(|id| !page.draft(id).is_empty()) {
             continue;
         }
-        known.push(owner);
-        let beside = process.or(sender_of_dropped(command));
+        known.push(kind);
         let Some(figure @ (Point { y, .. }, _)) = labeled_figure(beside, figures, frame) else {
             continue;
         };
@@ -90,7 +91,7 @@ pub fn plans(
         };
         let mut places = Vec::from(places(&says, figure, frame));
         // The label of a fault names its target, so any free row will do.
-        if is_fault {
+        if !is_manual && !is_proposal {
             places.extend(rows(places[0], frame));
         }
         let Some(area) = places.into_iter().find(is_free) else {
