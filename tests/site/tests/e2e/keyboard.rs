@@ -33,6 +33,18 @@ async fn press_by_key(page: &Page, name: &str) {
 }
 
 #[test]
+fn the_question_mark_opens_help_at_the_shortcuts() {
+    browser_test(async |page| {
+        page.open("?speed=1").await;
+        page.press_key("?").await;
+        page.wait_until("the shortcuts are in view", async |page| {
+            page.eval("return document.activeElement.id === 'shortcuts' && document.activeElement.getBoundingClientRect().top < innerHeight / 2").await
+        })
+        .await;
+    });
+}
+
+#[test]
 fn tab_leads_to_play_and_enter_presses_it() {
     browser_test(async |page| {
         page.open("?speed=50").await;

@@ -42,7 +42,7 @@ fn Help(props: &HelpProps) -> Html {
         <>
             <p>{ th!("This is a summary. {manual} has examples and a search.", manual = manual_link("index.html", t!("opens English" @ "The manual"))) }</p>
             { (PARTS.header.explanation)(props.protocol) }
-            <h3>{ t!("Keyboard shortcuts") }</h3>
+            <h3 id="shortcuts" tabindex="-1">{ t!("Keyboard shortcuts") }</h3>
             <dl>
                 { for KEYS.iter().map(|&(name, does)| key(translate(name), translate(does))) }
             </dl>

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
@@ -14,7 +15,8 @@ use crate::simulation::{Command, Roles};
 
 use crate::app::browser::dom::{closest, find, listen};
 use crate::app::browser::focus::{
-    VALUE_FIELD, focus_neighbor, focus_new, focus_soon, focus_stage, start_typing,
+    VALUE_FIELD, after_rendering, focus, focus_neighbor, focus_new, focus_soon, focus_stage,
+    start_typing,
 };
 use crate::app::dock::palette::VALUE_FIELDS;
 use crate::app::dock::{TARGETS, toggle_tool};
@@ -163,6 +165,10 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     // Move the focus to what the key opens or adds.
     match key.as_str() {
         "x" => focus_soon(TARGETS),
+        "?" => after_rendering(Box::new(|| {
+            focus("#shortcuts");
+            find::<Element>("#shortcuts").inspect(|heading| heading.scroll_into_view());
+        })),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
             focus_new(VALUE_FIELDS)
         }
