@@ -124,7 +124,8 @@ fn view(dice: &mut Dice, user: &User) -> ViewAction {
 
 fn navigation(dice: &mut Dice, user: &User) -> Action {
     let session = user.page.session.borrow();
-    match dice.below(17) {
+    match dice.below(18) {
+        17 => Action::Cluster(ClusterAction::FindFailure),
         16 => Action::Cluster(ClusterAction::PlayFuture(
             pick(dice, ["Hello", "World", "cake"]).into(),
         )),

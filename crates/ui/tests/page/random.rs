@@ -254,9 +254,12 @@ fn assert_undoable(user: &mut User, action: Action) {
     let all_given = given(user);
     if after != before {
         user.undo();
-        // An experiment (a button that stages a fault) may let time pass until there is a leader. Undo takes back only
-        // commands, not that time, so compare only the commands.
-        if matches!(action, Action::Cluster(ClusterAction::Experiment(_))) {
+        // An experiment (a button that stages a fault) may let time pass until there is a leader, and the search for a
+        // failure until the run's end. Undo takes back only commands, not that time, so compare only the commands.
+        if matches!(
+            action,
+            Action::Cluster(ClusterAction::Experiment(_) | ClusterAction::FindFailure)
+        ) {
             assert_eq!(user.run().commands_done(), commands, "undo of {action:?}");
         } else {
             assert_eq!(snapshot(user), before, "undo of {action:?}");

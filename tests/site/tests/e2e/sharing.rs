@@ -72,6 +72,19 @@ fn share_dialog_pauses_playback_and_links_to_the_current_time() {
     });
 }
 
+#[test]
+fn a_link_opens_on_the_screen_that_its_sender_saw() {
+    browser_test(async |page| {
+        let is_lesson = "return document.querySelector('.middle').matches('.tells')";
+        page.open_in_sandbox("?scenario=hello").await;
+        let url = share(&page).await;
+        for (query, expected) in [("", false), ("?lesson", true)] {
+            open_as_new_visitor(&page, &format!("{query}{}", fragment(&url))).await;
+            assert_eq!(page.eval::<bool>(is_lesson).await, expected, "{query}");
+        }
+    });
+}
+
 /// Returns the horizontal position of a process, where 0 is P's position and 1 is L's.
 async fn relative_x(page: &Page, process: &str) -> f64 {
     let (left, right) = (page.position_of("P").await.x, page.position_of("L").await.x);

@@ -97,7 +97,7 @@ impl Page {
         let found = self.run().built_in().and_then(continued_to_failure);
         let Some((found, why)) = found else {
             let why = t!(
-                "Continuing your run does not show the bug, so the model checker tries other schedules."
+                "Continuing your run does not show the bug, so the model checker looks for another run."
             );
             self.notify(why.into());
             return self.start_check();
