@@ -70,6 +70,21 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
 }
 
 #[test]
+fn a_process_that_knows_only_its_own_vote_does_not_judge_the_ballot() {
+    for time in (0..600).step_by(20) {
+        let run = run_until("late-proposer", time);
+        let (layout, _) = laid_out(&run, SIZES[0]);
+        let setup = &run.scenario().setup;
+        let id = setup.id_of("B").unwrap();
+        let known = run.known_by(id);
+        let mut moment = Moment::new(setup, &known, layout.frame);
+        (moment.viewer, moment.key_ballot) = (Some(id), run.key_ballot());
+        let scene = Stage::default().scene(&moment, layout.placement(&[]), Focus::default());
+        assert!(with_class(&scene, Layer::Tags, "tag").is_empty(), "{time}");
+    }
+}
+
+#[test]
 fn every_partition_has_a_divider_or_signs_that_tell_its_sides_apart() {
     let (mut dividers, mut cut_off, mut numbered) = (0, 0, 0);
     for id in ["live-cluster", "minority-partition"] {

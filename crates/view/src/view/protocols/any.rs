@@ -230,11 +230,13 @@ impl Described for Any {
             false => partial_quorums(cluster),
         };
         let marked = single::quorums::marked(&all, it.subject, moment.key_ballot);
-        // While messages move, the proposer's card already shows how many replies are missing.
+        // While messages move, the proposer's card already shows how many replies are missing. A single process cannot
+        // tell that none do.
         let is_stalled = || {
-            cluster
-                .under_way()
-                .all(|envelope| envelope.held && !cluster.is_in_hand())
+            moment.viewer.is_none()
+                && cluster
+                    .under_way()
+                    .all(|envelope| envelope.held && !cluster.is_in_hand())
         };
         let marked = marked.filter(|quorum| {
             quorum.chosen || quorum.missing() == 0 && !it.subject.is_empty() || is_stalled()
