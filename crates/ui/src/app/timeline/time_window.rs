@@ -71,7 +71,13 @@ impl TimeWindow {
         }
         let end = run.end().time.0 as f64;
         match self.zoom {
-            Zoom::Automatic => self.span = span(run, width),
+            Zoom::Automatic => {
+                let span = span(run, width);
+                // A shorter span may leave the cursor out, so have `keep_in_view` look at it again.
+                if std::mem::replace(&mut self.span, span) > span {
+                    self.cursor = 0.0;
+                }
+            }
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
