@@ -12,7 +12,7 @@ use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 
 /// The most marks that fit side by side on the slider.
-const MAX_MARKS_ACROSS: u64 = 26;
+const MAX_MARKS_ACROSS: u64 = 18;
 /// The same on a phone, whose sandbox has a short slider.
 const MAX_MARKS_ON_PHONE: u64 = 7;
 /// The slider snaps to a mark from this fraction of its length away.
