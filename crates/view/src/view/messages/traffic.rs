@@ -28,7 +28,7 @@ pub struct Label {
 /// Decides which labels are shown. At most one per group is, and none that sticks out of a picture of this size, or
 /// covers a `taken` area or another label. Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
-    show(labels, taken, size, &[Round::First], |_| 0);
+    show(labels, taken, size, &[&[Round::First]], |_| 0);
 }
 
 /// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy. A
@@ -36,12 +36,15 @@ pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
 /// one.
 #[doc(hidden)]
 pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
-    let rounds: &[Round] = if labels.len() > MAX_WITH_REPEATS {
-        &[Round::First]
+    let stages: &[&[Round]] = if labels.len() > MAX_WITH_REPEATS {
+        &[&[Round::First]]
     } else {
-        &[Round::FirstInClear, Round::First, Round::RepeatInClear]
+        &[
+            &[Round::FirstInClear, Round::First],
+            &[Round::RepeatInClear],
+        ]
     };
-    show(labels, taken, size, rounds, |label| {
+    show(labels, taken, size, stages, |label| {
         (label.area.w / WIDTH_STEP) as u32
     });
 }
@@ -57,12 +60,12 @@ enum Round {
     RepeatInClear,
 }
 
-/// Labels of higher `rank` go first in each of the `rounds`.
+/// In each of the `stages`, the labels of one `rank` go through all of its rounds before those of a lower rank.
 fn show(
     labels: &mut [Label],
     taken: &[Area],
     size: (f64, f64),
-    rounds: &[Round],
+    stages: &[&[Round]],
     rank: fn(&Label) -> u32,
 ) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
@@ -70,9 +73,15 @@ fn show(
     order.sort_by_cached_key(|(_, label)| {
         u64::MAX - 2 * u64::from(rank(label)) - u64::from(label.shown)
     });
-    for &round in rounds {
+    let mut passes = Vec::new();
+    for &rounds in stages {
+        for peers in order.chunk_by(|(_, one), (_, other)| rank(one) == rank(other)) {
+            passes.extend(rounds.iter().map(|&round| (round, peers)));
+        }
+    }
+    for (round, peers) in passes {
         let repeats = round == Round::RepeatInClear;
-        for &(index, label) in &order {
+        for &(index, label) in peers {
             let clearance = if label.shown {
                 CLEARANCE_TO_STAY
             } else {
@@ -110,26 +119,34 @@ mod tests {
     use super::*;
     use crate::view::geometry::Point;
 
+    /// Returns which labels are shown. Each is given by its group, its x coordinate and half its width.
+    fn shown(messages: &[(usize, f64, f64)]) -> Vec<bool> {
+        let label = |&(group, x, w): &(usize, f64, f64)| Label {
+            area: Area {
+                at: Point { x, y: 50.0 },
+                w,
+                h: 13.0,
+            },
+            group,
+            shown: false,
+        };
+        let mut labels = Vec::from_iter(messages.iter().map(label));
+        choose_all(&mut labels, &[], (600.0, 100.0));
+        Vec::from_iter(labels.iter().map(|label| label.shown))
+    }
+
     #[test]
     fn a_label_hides_other_messages_only_if_its_group_has_no_other() {
-        let shown = |messages: &[(usize, f64)]| {
-            let label = |&(group, x): &(usize, f64)| Label {
-                area: Area {
-                    at: Point { x, y: 50.0 },
-                    w: 50.0,
-                    h: 13.0,
-                },
-                group,
-                shown: false,
-            };
-            let mut labels = Vec::from_iter(messages.iter().map(label));
-            choose_all(&mut labels, &[], (600.0, 100.0));
-            Vec::from_iter(labels.iter().map(|label| label.shown))
-        };
-        assert_eq!(shown(&[(0, 100.0), (0, 120.0)]), [true, false]);
+        let copy = |x| (0, x, 50.0);
+        assert_eq!(shown(&[100.0, 120.0].map(copy)), [true, false]);
         assert_eq!(
-            shown(&[(0, 100.0), (0, 120.0), (0, 300.0), (0, 500.0)]),
+            shown(&[100.0, 120.0, 300.0, 500.0].map(copy)),
             [false, false, true, true]
         );
+    }
+
+    #[test]
+    fn a_label_with_a_value_wins_over_a_narrow_one_in_the_clear() {
+        assert_eq!(shown(&[(0, 200.0, 70.0), (1, 260.0, 40.0)]), [true, false]);
     }
 }
