@@ -128,9 +128,14 @@ impl Way {
     /// Returns the point of the segment that is nearest to another point.
     #[doc(hidden)]
     pub fn nearest_to(&self, point: Point) -> Point {
+        self.at(self.share_nearest(point))
+    }
+
+    /// Returns the fraction of the segment at which it is nearest to a point.
+    pub(crate) fn share_nearest(&self, point: Point) -> f64 {
         let (dx, dy) = (self.end.x - self.start.x, self.end.y - self.start.y);
         let along = (point.x - self.start.x) * dx + (point.y - self.start.y) * dy;
-        self.at(within(along / (dx * dx + dy * dy).max(1e-9), 0.0, 1.0))
+        within(along / (dx * dx + dy * dy).max(1e-9), 0.0, 1.0)
     }
 
     /// Returns the point at this fraction of the segment.

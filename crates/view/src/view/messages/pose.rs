@@ -105,6 +105,9 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         }
     }
     for (index, message) in messages.iter().enumerate() {
+        if matches!(layout.placed[index], Some((_, true))) {
+            continue;
+        }
         // Markers make room only for a label that may have been in sight before the pause.
         if message.is_moving() {
             layout.label_one(&[index], NUDGE);
@@ -163,11 +166,8 @@ impl Layout<'_> {
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
         let reach = if message.is_moving() { reach } else { STEPS };
         let home = if message.share > 0.0 {
-            // A moving label stops short of both ends, by as much as it is longer than a marker.
-            let (Way { start, end }, inner) = (message.way, label_way(message.way, (w, h)).start);
-            let inset = length(inner.x - start.x, inner.y - start.y)
-                / length(end.x - start.x, end.y - start.y).max(1.0);
-            let share = inset + message.share * (1.0 - 2.0 * inset);
+            let moving = label_way(message.way, (w, h)).at(message.share);
+            let share = message.way.share_nearest(moving);
             within(share, END_MARGIN, 1.0 - END_MARGIN)
         } else {
             INITIAL_SHARE
