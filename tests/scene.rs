@@ -237,14 +237,15 @@ fn crosses_cover_no_text() {
         for time in (2_050..3_000).step_by(95) {
             run.run_until(Millis(time));
             for size in [(690.0, 620.0), (540.0, 424.0), (390.0, 300.0)] {
-                let (layout, scene) = laid_out(&run, size);
+                let (layout, mut scene) = laid_out(&run, size);
+                let written = scene.written.clone();
                 let is_clear = |at, half| {
                     let area = Area {
                         at,
                         w: half,
                         h: half,
                     };
-                    scene.written.iter().all(|text| area.covers(text) == 0.0)
+                    written.iter().all(|text| area.covers(text) == 0.0)
                 };
                 for cross in scene
                     .crosses(layout.placement(&[]), &run, &|_, _| None)
@@ -415,7 +416,7 @@ fn a_crashed_card_says_down() {
 #[test]
 fn switching_manual_delivery_brings_back_no_cross() {
     let crosses = |run: &Run| {
-        let (layout, scene) = laid_out(run, (900.0, 500.0));
+        let (layout, mut scene) = laid_out(run, (900.0, 500.0));
         scene
             .crosses(layout.placement(&[]), run, &|_, _| None)
             .children

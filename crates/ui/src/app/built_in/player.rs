@@ -132,7 +132,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
         inspected: shown.selected.get(),
         ..Focus::default()
     };
-    let scene = stage.borrow_mut().scene(&moment, placement, focus);
+    let mut scene = stage.borrow_mut().scene(&moment, placement, focus);
     let is_still = !shown.is_playing.get() || prefers_reduced_motion();
     let flights = scene.flights(&moment, placement, MAX_DRAWN_MESSAGES, is_still);
     let routes = scene::message::routes(&moment, placement, &flights);
@@ -150,6 +150,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
         is_still,
         ..Motion::default()
     };
+    let crosses = scene.crosses(placement, &run, &|_, _| None);
     let listeners = selection(shown, &render);
     let layers = use_layers(&scene, placement, &shown.painter, motion, listeners);
     let mut events = run.events().iter().rev();
@@ -161,7 +162,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
         <div class="player">
             <svg ref={svg} class={classes!(stage_classes(layout.frame, &scene), is_still.then_some("still"))} role="group" aria-label={t!("Cluster")}>
                 { layers }
-                <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, &run, &|_, _| None)) }</g>
+                <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g>
             </svg>
             <p role="status">{ caption }</p>
             { controls(shown, &render) }

@@ -177,8 +177,7 @@ pub fn Stage(props: &StageProps) -> Html {
         &mut rests.borrow_mut(),
     );
     let rest_of = |time, id| rests.borrow().position(time, id);
-    let crosses = (seen_as.is_none()).then(|| scene.cross_areas(placement, run, &rest_of));
-    scene.written.extend(crosses.iter().flatten());
+    let crosses = (seen_as.is_none()).then(|| scene.crosses(placement, run, &rest_of));
     let anchor = anchor(page.stage.selected, figures, &motion.flights).map(|item| Anchor {
         item,
         taken: taken(figures, &motion),
@@ -206,7 +205,7 @@ pub fn Stage(props: &StageProps) -> Html {
             onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}
             ontouchend={cancel_click} ondragstart={|event: DragEvent| event.prevent_default()}>
             // A cross on top of another message would seem to be about that one.
-            if let Some(crosses) = crosses { <g class="ghosts" aria-hidden="true">{ for crosses.iter().map(|area| markup(&scene::cross(area.at, placement))) }</g> }
+            if let Some(crosses) = crosses { <g class="ghosts" aria-hidden="true">{ markup(&crosses) }</g> }
             { layers }
             { plans::draw(plans, setup, dispatch) }
             if let Some((from, to)) = background.line { <path class="parting" d={format!("M{from}L{to}")} /> }

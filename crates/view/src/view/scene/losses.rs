@@ -88,24 +88,14 @@ impl Scene {
         Some(Way { end, ..way })
     }
 
-    /// Draws a cross for each message that was just lost. `shown` returns where a message was shown at a time.
+    /// Draws a cross for each message that was just lost, and adds its area to `written`. One cross stands for all that
+    /// it would overlap. `shown` returns where a message was shown at a time.
     pub fn crosses<P: Protocol>(
-        &self,
+        &mut self,
         placement: Placement,
         run: &Run<P>,
         shown: &dyn Fn(Millis, MessageId) -> Option<Point>,
     ) -> Element {
-        let areas = self.cross_areas(placement, run, shown).into_iter();
-        Element::default().with_all(areas.map(|area| cross(area.at, placement)))
-    }
-
-    /// Returns the areas of those crosses. One cross stands for all that it would overlap.
-    pub fn cross_areas<P: Protocol>(
-        &self,
-        placement: Placement,
-        run: &Run<P>,
-        shown: &dyn Fn(Millis, MessageId) -> Option<Point>,
-    ) -> Vec<Area> {
         let cluster = run.cluster();
         // In manual delivery a unit of time is a whole action, so only the latest action's losses are recent. When it
         // ends, by a release of all messages, its losses are not.
@@ -137,6 +127,7 @@ impl Scene {
                 areas.push(area);
             }
         }
-        areas
+        self.written.extend(&areas);
+        Element::default().with_all(areas.iter().map(|area| cross(area.at, placement)))
     }
 }
