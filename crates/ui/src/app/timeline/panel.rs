@@ -122,11 +122,9 @@ fn Timed(props: &TimelineProps) -> Html {
     let run = session.run();
     let setup = &run.scenario().setup;
     let instant = playback.instant.get();
-    // The order matters: the visible span depends on the run, its start on the span, and the scale on both.
     window
         .borrow_mut()
-        .update(run, playback.hides_future, size.width);
-    window.borrow_mut().keep_in_view(instant);
+        .update(run, instant, playback.hides_future, size.width);
     let scale = scale(run, size, &window.borrow());
     use_cursor(&props.painter.0, scale, instant);
     let margin = use_margin(run, size.compact(), scale);

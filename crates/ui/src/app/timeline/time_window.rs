@@ -49,9 +49,9 @@ pub(super) struct TimeWindow {
 }
 
 impl TimeWindow {
-    /// Adds the new events to the diagram, or rebuilds it for another branch. With `hides_future`, leaves out the
-    /// events after the cursor. `width` is the diagram's, in pixels.
-    pub(super) fn update(&mut self, run: &Run, hides_future: bool, width: f64) {
+    /// Adds the new events to the diagram, or rebuilds it for another branch, and follows the `cursor`. With
+    /// `hides_future`, leaves out the events after it. `width` is the diagram's, in pixels.
+    pub(super) fn update(&mut self, run: &Run, cursor: f64, hides_future: bool, width: f64) {
         let branch = Some(run.line_id());
         let recorded = match hides_future {
             true => run.events(),
@@ -65,29 +65,24 @@ impl TimeWindow {
         for event in recorded.iter().skip(self.diagram.events()) {
             self.diagram.push(event);
         }
-        if self.run.replace(run.id()) != Some(run.id()) {
+        let is_new_run = self.run.replace(run.id()) != Some(run.id());
+        if is_new_run {
             (self.zoom, self.start) = (Zoom::Automatic, 0.0);
-            self.cursor = 0.0;
         }
-        let end = run.end().time.0 as f64;
+        let (end, old_span) = (run.end().time.0 as f64, self.span);
         match self.zoom {
-            Zoom::Automatic => {
-                let span = span(run, width);
-                // A shorter span may leave the cursor out, so have `keep_in_view` look at it again.
-                if std::mem::replace(&mut self.span, span) > span {
-                    self.cursor = 0.0;
-                }
-            }
+            Zoom::Automatic => self.span = span(run, width),
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
+        // While nothing changes, the user can scroll elsewhere.
+        if is_new_run || cursor != self.cursor || self.span < old_span {
+            self.keep_in_view(cursor);
+        }
     }
 
-    /// Scrolls to keep the cursor in view when it moves. While the cursor stands still, the user can scroll elsewhere.
-    pub(super) fn keep_in_view(&mut self, cursor: f64) {
-        if cursor == self.cursor {
-            return;
-        }
+    /// Scrolls so that the cursor is in view.
+    fn keep_in_view(&mut self, cursor: f64) {
         self.cursor = cursor;
         // Scroll before the cursor reaches the edge, and leave room ahead of it.
         if matches!(self.zoom, Zoom::Whole) {
