@@ -2,6 +2,8 @@
 //!
 //! A *note* is a text attached to a moment of a run. `Run::beats` lists the notes.
 
+use std::rc::Rc;
+
 use icondata_lu::{LuRotateCcw, LuStepBack, LuStepForward};
 use yew::prelude::*;
 
@@ -18,7 +20,12 @@ use crate::history::Run;
 use crate::view::acts::is_at_rest;
 
 /// Draws the controls. `has_notes` says whether Back and Next move between notes or between events.
-pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes: bool) -> Html {
+pub(super) fn bar(
+    page: &Page,
+    dispatch: &Dispatch,
+    painter: &Rc<Painter>,
+    has_notes: bool,
+) -> Html {
     let run = &*page.run();
     let count = run.beats().len();
     let [back, next] = if has_notes {

@@ -1,6 +1,8 @@
 //! The layout of an embed, which is this page inside a frame of another site: everything around the *stage*, the
 //! picture of the cluster.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::app::dock::{dock, prompt::prompt};
@@ -27,7 +29,7 @@ use super::bar::{bar, open, open_in_playground};
 pub fn embedded(
     page: &Page,
     dispatch: &Dispatch,
-    painter: &Painter,
+    painter: &Rc<Painter>,
     svg: &NodeRef,
     stage: &Html,
     timeline: &Html,

@@ -1,5 +1,7 @@
 //! The transport bar, which has the playback controls: restart, step, play, the time slider and the branches.
 
+use std::rc::Rc;
+
 use icondata_lu::{
     LuHand, LuMessageSquarePlus, LuRedo2, LuRotateCcw, LuStepBack, LuStepForward, LuUndo2,
 };
@@ -30,7 +32,7 @@ use crate::view::title::{branch_label, of_branch};
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 
 /// Draws the transport bar. Every control keeps its place, whatever the run does.
-pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
+pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html {
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
             { calm(page, dispatch, playback_buttons) }

@@ -1,5 +1,7 @@
 //! The time slider among the playback controls. The `Painter` moves its thumb between renderings.
 
+use std::rc::Rc;
+
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -10,6 +12,7 @@ use crate::view::geometry::{px, within};
 use super::painter::Painter;
 use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
+use crate::app::widgets::calm::throttled;
 
 /// The most marks that fit side by side on the slider.
 const MAX_MARKS_ACROSS: u64 = 18;
@@ -21,7 +24,14 @@ const SNAPS_ACROSS: u64 = 80;
 const THUMB_WIDTH: f64 = 16.0;
 
 /// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
-pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
+pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html {
+    let painter = painter.clone();
+    throttled(page, dispatch, move |page, dispatch| {
+        track(page, dispatch, &painter)
+    })
+}
+
+fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let forecast = page.forecast();
     let run = &*page.run();
     let now = Millis(page.time.instant.get() as u64);

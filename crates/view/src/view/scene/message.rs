@@ -218,9 +218,11 @@ pub fn routes<P: Described>(
             format!("M{start}L{end}")
         };
         let classes = [CLASSES[style.hue], style.kind];
-        match paths.iter_mut().find(|(known, _)| *known == classes) {
-            Some((_, data)) => *data += &line,
-            None => paths.push((classes, line)),
+        // In a fixed order, a path keeps its DOM node while messages come and go.
+        let at = paths.partition_point(|(known, _)| *known < classes);
+        match paths.get_mut(at) {
+            Some((known, data)) if *known == classes => *data += &line,
+            _ => paths.insert(at, (classes, line)),
         }
     }
     let paths = paths

@@ -75,9 +75,14 @@ struct HistoryTracker {
 impl HistoryTracker {
     /// Writes the page's current screen and run to the history. A change of screen or scenario pushes a new entry, but
     /// another run of the same scenario replaces the current entry.
-    fn note(&mut self, history: &History, entry: &HistoryEntry) {
+    fn note(&mut self, entry: &HistoryEntry) {
         let before = self.entry.replace(entry.clone());
         let arrived = std::mem::take(&mut self.arrived);
+        // Skip needless writes, because browsers limit their rate.
+        if before.as_ref() == Some(entry) {
+            return;
+        }
+        let Some(history) = history() else { return };
         // The first call only fills in the entry that the browser has already made.
         let is_new = before.as_ref().is_some_and(|before| {
             before.screen != entry.screen || before.scenario != entry.scenario
@@ -85,11 +90,10 @@ impl HistoryTracker {
         let url = corrected_url(entry);
         let url = url.as_deref();
         // Ignore a refusal: Back then simply leaves the page.
-        let _ = match is_new && !arrived {
-            true => history.push_state_with_url(&entry.write(), "", url),
-            // Skip needless writes, because browsers limit their rate.
-            false if before.as_ref() == Some(entry) => Ok(()),
-            false => history.replace_state_with_url(&entry.write(), "", url),
+        let _ = if is_new && !arrived {
+            history.push_state_with_url(&entry.write(), "", url)
+        } else {
+            history.replace_state_with_url(&entry.write(), "", url)
         };
     }
 }
@@ -101,8 +105,8 @@ pub fn use_browser_history(page: &UseReducerHandle<Page>, on: bool) {
     let tracker = noted.clone();
     let shown = (HistoryEntry::of(page), page.revision);
     use_effect_with(shown, move |(entry, _)| {
-        if on && let Some(history) = history() {
-            tracker.borrow_mut().note(&history, entry);
+        if on {
+            tracker.borrow_mut().note(entry);
         }
     });
     let dispatch = page.dispatcher();
