@@ -5,8 +5,8 @@ use paxos_scenario::scenario::Place;
 use paxos_sim::protocol::AnyMutation;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, DeliveryAction, LessonAction, NarrateAction, TeachAction,
-    TimeAction, ViewAction,
+    Action, ClusterAction, CompareAction, DeliveryAction, HistoryAction, LessonAction,
+    NarrateAction, TeachAction, TimeAction, ViewAction,
 };
 
 use crate::protocol::unscripted_paxos;
@@ -145,17 +145,28 @@ fn in_manual_delivery_only_what_the_user_delivers_arrives() {
 }
 
 #[test]
-fn a_change_of_rules_says_that_undo_brings_back_the_branches() {
+fn a_change_of_rules_replays_every_branch() {
     let mut user = five_acceptors();
     user.propose("P", "tea");
     user.play();
     user.act(Action::Time(TimeAction::Seek(Millis(10))));
     user.crash("A");
+    let old = user.run().branch().opening_command().cloned();
     let rule = AnyMutation::named("own-value-always").unwrap();
     user.edit(ClusterAction::SetMutation(rule, true));
-    assert_eq!(user.run().branches().len(), 1);
-    assert!(user.has_notice("Undo brings back the old branches."));
+    assert_eq!(user.run().scenario().setup.rules(), [rule]);
+    assert_eq!(user.run().cursor().time, Millis(0));
+    assert_eq!(user.run().branch().opening_command(), old.as_ref());
+    let ids = Vec::from_iter(user.run().branches().iter().map(|it| it.id()));
+    let a = user.run().scenario().setup.id_of("A").unwrap();
+    for (id, is_up) in [(ids[0], true), (ids[1], false)] {
+        user.act(Action::History(HistoryAction::ShowBranch(id)));
+        user.play();
+        assert_eq!(user.learned().as_deref(), Some("tea"));
+        assert_eq!(user.run().cluster().process(a).unwrap().up, is_up);
+    }
     user.undo();
+    assert!(user.run().scenario().setup.rules().is_empty());
     assert_eq!(user.run().branches().len(), 2);
 }
 

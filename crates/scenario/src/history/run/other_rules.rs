@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use crate::base::mark;
+use crate::base::{ProcessId, mark};
 use crate::protocol::{Mutations, Protocol};
 use crate::scenario::{Scenario, limits};
-use crate::simulation::{Command, Refusal, Setup, SetupError};
+use crate::simulation::{Command, Millis, Refusal, Setup, SetupError};
 
 use super::{Position, Run};
 
@@ -31,18 +31,54 @@ impl Run {
         scenario.summary = mark!("The same with other rules.").into();
         scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
-        // `with_message_by_ordinal` finds only messages that were sent before the position shown, so move a copy of the
-        // run to its end.
-        let mut whole = self.clone();
-        whole.seek_event(usize::MAX);
-        for (at, command) in whole.commands() {
-            run.follow(
-                at,
-                whole.with_message_by_ordinal(command.clone()),
-                limits::LINK_EVENTS,
-            );
-        }
+        run.follow_all(&mut self.clone());
         Ok(run)
+    }
+}
+
+impl<P: Protocol + 'static> Run<P> {
+    /// Returns this new run with all branches of `old`, whose rules or settings differ, shown at time 0 of the
+    /// current one. Commands that this run would refuse are left out.
+    #[doc(hidden)]
+    pub fn with_branches_of(&self, old: &Self) -> Option<Self> {
+        let mut replays = Vec::new();
+        for branch in old.branches() {
+            let (mut original, mut replay) = (old.clone(), self.clone());
+            // A switch would bring back the commands that are undone.
+            if branch.id() != old.branch().id() {
+                original.switch(branch.id()).ok()?;
+            }
+            let followed = replay.follow_all(&mut original);
+            replay.reach(original.end(), limits::LINK_EVENTS);
+            replays.push((replay, followed));
+        }
+        let mut run = old.rebuilt_from_replays(self, &replays, None)?;
+        run.seek(Millis(0));
+        run.id = self.id;
+        Some(run)
+    }
+
+    /// Follows the commands of the current branch of `other`, and returns the indices of those that were possible.
+    fn follow_all(&mut self, other: &mut Self) -> Vec<usize> {
+        // `with_message_by_ordinal` finds only messages that were sent before the position shown.
+        other.seek_event(usize::MAX);
+        let mut followed = Vec::new();
+        for (index, (at, command)) in other.commands().enumerate() {
+            let mut command = other.with_message_by_ordinal(command.clone());
+            if command.map_ids(&|id| self.namesake(other, id)) {
+                self.follow(at, command, limits::LINK_EVENTS);
+            }
+            if self.commands_done() > followed.len() {
+                followed.push(index);
+            }
+        }
+        followed
+    }
+
+    /// Returns the process of this run that has the name of a process of `other`.
+    pub(super) fn namesake(&self, other: &Self, id: ProcessId) -> Option<ProcessId> {
+        let spec = other.scenario.setup.processes.get(usize::from(id.0))?;
+        self.scenario.setup.id_of(&spec.name)
     }
 }
 

@@ -125,13 +125,7 @@ impl<P: Protocol + 'static> Run<P> {
             let is_join = matches!(command, Command::Join { .. });
             // Match processes by name, because their ids may differ between the clusters.
             let here = |id: ProcessId| {
-                let name = &other
-                    .scenario()
-                    .setup
-                    .processes
-                    .get(usize::from(id.0))?
-                    .name;
-                let here = self.scenario().setup.id_of(name)?;
+                let here = self.namesake(other, id)?;
                 (is_join || self.cluster().process(here).is_some()).then_some(here)
             };
             let checked = match command.map_ids(&here) {

@@ -100,7 +100,6 @@ impl Page {
                     .all(|(_, command)| command.message().is_none());
         }
         let why = change.as_ref().map(|change| change.why.clone());
-        let had_branches = self.run().branches().len() > 1;
         let left = self.run().id();
         // Notes that the user has not written may be untrue of the new run, so they stay with the old run.
         let own_notes = self.own_narration();
@@ -121,11 +120,7 @@ impl Page {
                 Some(reason) => t!("{reason}, so this is a new run."),
                 None => t!("This is a new run.").into(),
             };
-            let back = if had_branches {
-                t!("Undo brings back the old branches.")
-            } else {
-                t!("Undo brings back the old one.")
-            };
+            let back = t!("Undo brings back the old one.");
             self.notify(sentences([why, consequence, back.into()]));
         }
         is_saved
@@ -238,22 +233,52 @@ impl Page {
         scenario
     }
 
-    /// Starts a [repeated](Self::repeated) scenario with other rules or settings.
+    /// Returns whether a change of the rules or settings replays each branch. The branches of a run that has left
+    /// manual delivery do not fit the timed run that replaces it.
+    fn replays_branches(&self) -> bool {
+        let run = &*self.run();
+        run.branches().len() > 1 && !run.has_left_manual()
+    }
+
+    /// Returns the scenario to repeat with other rules or settings. Branches keep their own commands.
+    fn scenario_to_repeat(&self) -> Scenario {
+        if self.replays_branches() {
+            return Scenario::clone(&self.scenario());
+        }
+        self.repeated()
+    }
+
+    /// Starts a [scenario to repeat](Self::scenario_to_repeat) with other rules or settings.
     fn begin_repeated(
         &mut self,
         mut scenario: Scenario,
         why: String,
         because: Option<&'static str>,
     ) {
-        // Removing the late processes that never join may renumber the others, so it comes after every change that
-        // names them.
-        scenario.settle_unscripted(&|_| false);
-        self.begin(scenario, Some(Change { why, because }));
+        let old = self.replays_branches().then(|| self.run().clone());
+        if old.is_none() {
+            // Removing the late processes that never join may renumber the others, so it comes after every change that
+            // names them.
+            scenario.settle_unscripted(&|_| false);
+        }
+        if !self.begin(scenario, Some(Change { why, because })) {
+            return;
+        }
+        let Some(run) = old.and_then(|old| self.run().with_branches_of(&old)) else {
+            return;
+        };
+        // The change comes after the replayed commands, so Undo takes it back first.
+        if let Some(step) = self.history.undo_stack.last_mut() {
+            step.commands = run.commands().count();
+        }
+        let authoring = self.run().authoring();
+        *self.session.borrow_mut().run_mut() = run;
+        self.set_authoring(authoring);
     }
 
     /// Repeats the run with a broken rule or a safe variant switched on or off.
     pub(in crate::state) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
-        let mut scenario = self.repeated();
+        let mut scenario = self.scenario_to_repeat();
         scenario.setup.set_rule(mutation, broken);
         let rule = mutation.label();
         let why = match broken {
@@ -265,7 +290,7 @@ impl Page {
 
     /// Repeats the run with other settings for membership changes and leases.
     pub(in crate::state) fn set_extensions(&mut self, extensions: Extensions) {
-        let mut scenario = self.repeated();
+        let mut scenario = self.scenario_to_repeat();
         scenario.set_extensions(extensions);
         let setup = &mut scenario.setup;
         // A `window` turns membership changes on. Those use majorities, so drop any custom quorums.
@@ -282,7 +307,7 @@ impl Page {
     }
 
     pub(in crate::state) fn set_timing(&mut self, timing: Timing) {
-        let mut scenario = self.repeated();
+        let mut scenario = self.scenario_to_repeat();
         let setup = &mut scenario.setup;
         let was_live = setup.workload.is_some();
         (setup.heartbeat, setup.retry.timeout, setup.workload) =
@@ -311,7 +336,7 @@ impl Page {
         uneven: Uneven,
         why: String,
     ) {
-        let mut scenario = self.repeated();
+        let mut scenario = self.scenario_to_repeat();
         let setup = &mut scenario.setup;
         (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
         // Custom quorums would not fit another set of members, so turn membership changes (the `window`) off.

@@ -101,9 +101,7 @@ fn featured(page: &Page, setup: &Setup, dispatch: &Dispatch) -> Html {
     let hint = if possible.is_empty() {
         t!("This protocol has no bugs to switch on.")
     } else {
-        t!(
-            "Switch on a bug, and the run starts over with it and your faults. Other branches stay in the old run."
-        )
+        t!("Switch on a bug, and the run starts over with it and your faults.")
     };
     html! {
         <div class="featured">
