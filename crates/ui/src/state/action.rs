@@ -67,6 +67,11 @@ pub enum ScreenAction {
     Enter(Screen),
     /// Returns to an entry of the browser's history, after Back or Forward.
     Return(HistoryEntry),
+    /// Shows the screen that suits the link that was just opened.
+    SuitLink {
+        /// Whether a run with notes should be shown as a lesson.
+        prefers_lesson: bool,
+    },
 }
 
 /// An action that controls playback.

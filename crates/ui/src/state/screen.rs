@@ -38,6 +38,9 @@ impl Page {
         match action {
             ScreenAction::Enter(screen) => self.screen = screen,
             ScreenAction::Return(entry) => self.return_to(&entry),
+            ScreenAction::SuitLink { prefers_lesson } => {
+                self.choose_screen_for_link(prefers_lesson)
+            }
         }
         // Stop showing only what one process knows, because the control that turns that off is on the screen that was
         // left.
@@ -45,6 +48,15 @@ impl Page {
         // The front page hides the run, so pause it.
         if self.screen == Screen::Front {
             self.time.mode = Mode::Paused;
+        }
+    }
+
+    /// Shows a link's run as a lesson if that is preferred, the run has notes, and it needs none of the sandbox's tools.
+    pub fn choose_screen_for_link(&mut self, prefers_lesson: bool) {
+        let has_other_task = self.challenge.is_some() || self.source().is_some();
+        let is_own_page = self.screen == Screen::Build && self.embed.is_none();
+        if prefers_lesson && is_own_page && self.shows_notes() && !has_other_task {
+            self.screen = Screen::Lesson;
         }
     }
 

@@ -4,13 +4,14 @@
 //! A draft is a value that is typed into a proposer's field but not yet proposed; `Page::prepared` lists the drafts.
 //! `Page::as_played` is the scenario that the page gives to the model checker.
 
+use paxos_scenario::history::BranchId;
 use paxos_scenario::scenario::Place;
 use paxos_scenario::scenario::text::SERVER;
 use paxos_sim::base::Value;
 use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, Runs, Screen, StageItem, TimeAction,
-    Tool, ViewAction,
+    Action, ClusterAction, CompareAction, HistoryAction, Mode, OpenAction, Runs, Screen, StageItem,
+    TimeAction, Tool, ViewAction,
 };
 use paxos_view::view::arrange::arranged;
 use paxos_view::view::narration::narrate;
@@ -382,9 +383,9 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
     let mut reader = User::open("");
     reader.act(Action::Open(OpenAction::Link(user.run().to_link())));
     let mut page = (*reader.page).clone();
-    page.choose_screen_for_link(false, 1280.0);
+    page.choose_screen_for_link(false);
     assert_eq!(page.screen, Screen::Build);
-    page.choose_screen_for_link(true, 1280.0);
+    page.choose_screen_for_link(true);
     assert_eq!(page.screen, Screen::Lesson, "its link opens as it does");
     user.act(Action::History(HistoryAction::ShowRun(checked)));
     assert!(user.page.lesson().is_none());
@@ -427,10 +428,22 @@ fn a_check_proposes_a_typed_value_no_earlier_than_play_would() {
 #[test]
 fn a_new_run_with_other_rules_leaves_out_an_undone_join() {
     let mut user = with_an_absent_learner();
+    user.act(Action::History(HistoryAction::DeleteBranch(BranchId(0))));
     user.edit(ClusterAction::SetQuorums(3, 1));
     let run = user.run();
     let has = |name| run.scenario().setup.id_of(name).is_some();
     assert_eq!((user.runs(), has("M"), has("Q")), (2, false, true));
+}
+
+#[test]
+fn after_a_change_of_quorums_a_process_joins_only_on_its_own_branch() {
+    let mut user = with_an_absent_learner();
+    user.edit(ClusterAction::SetQuorums(3, 1));
+    user.play();
+    assert_eq!((user.run().has("M"), user.run().has("Q")), (false, true));
+    user.act(Action::History(HistoryAction::ShowBranch(BranchId(0))));
+    user.play();
+    assert_eq!((user.run().has("M"), user.run().has("Q")), (true, false));
 }
 
 #[test]

@@ -26,7 +26,7 @@ use crate::app::log_table::use_table_place;
 use crate::app::panels::tabs::saved_tab;
 use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
 use crate::app::state::Tab;
-use crate::app::state::{Action, Dialog, OpenAction, Page, Screen, has_tools};
+use crate::app::state::{Action, Dialog, OpenAction, Page, Screen, ScreenAction, has_tools};
 use crate::history::{Run, Session};
 use crate::scenario::Scenario;
 use crate::view::address::{self, Wanted};
@@ -86,9 +86,21 @@ fn use_links(page: &UseReducerHandle<Page>) {
                     return drop(web_sys::window().map(|window| window.location().reload()));
                 }
                 dispatch.dispatch(Action::Open(OpenAction::Link(link)));
+                dispatch.dispatch(Action::Screen(ScreenAction::SuitLink {
+                    prefers_lesson: prefers_lesson(),
+                }));
             }
         });
     });
+}
+
+/// Returns whether the link's sender saw a lesson, or the window is too narrow for both a caption and the sandbox's
+/// tools.
+fn prefers_lesson() -> bool {
+    /// The width of the widest window that counts as a phone, as in `script/site/openings.mjs`.
+    const PHONE: f64 = 520.0;
+    let (width, _) = window_size();
+    width <= PHONE || parameters().iter().any(|(name, _)| name == "lesson")
 }
 
 /// Adds to the saved session the run that this tab showed before a link was opened (`previous`), and selects that run,
@@ -131,9 +143,7 @@ pub fn open(wanted: &Wanted) -> Page {
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
             page.set_left_drafts(drafts.unwrap_or_default());
             if !wanted.keeps || wanted.link.is_some() {
-                let (width, _) = window_size();
-                let was_lesson = parameters().iter().any(|(name, _)| name == "lesson");
-                page.choose_screen_for_link(was_lesson, width);
+                page.choose_screen_for_link(prefers_lesson());
             }
             // Return to the screen of the browser's history entry, unless the URL's parameters request something else,
             // in which case `keeps` is false.

@@ -28,9 +28,6 @@ use crate::state::{
     ReadError, Runs, Screen,
 };
 
-/// The width of the widest window that counts as a phone, as in `script/site/openings.mjs`.
-const PHONE: f64 = 520.0;
-
 impl Page {
     /// Creates the page that a URL asks for. `saved` is the saved session, if there is one, or the reason that it
     /// cannot be read.
@@ -135,20 +132,6 @@ impl Page {
             .into_iter()
             .for_each(|entry| page.restore_history_entry(entry));
         page
-    }
-
-    /// Shows a run with notes as a lesson if its sender saw it as one, or if the window is too narrow for both its
-    /// caption and the sandbox's tools.
-    pub fn choose_screen_for_link(&mut self, was_lesson: bool, width: f64) {
-        let has_other_task = self.challenge.is_some() || self.source().is_some();
-        if (was_lesson || width <= PHONE)
-            && self.screen == Screen::Build
-            && self.embed.is_none()
-            && self.shows_notes()
-            && !has_other_task
-        {
-            self.screen = Screen::Lesson;
-        }
     }
 
     /// Returns to the screen and the challenge of an entry in the browser's history.
