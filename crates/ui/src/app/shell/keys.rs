@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
@@ -13,10 +13,9 @@ use crate::base::mark;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use crate::app::browser::dom::{closest, find, listen};
+use crate::app::browser::dom::{closest, find, has_focus, listen};
 use crate::app::browser::focus::{
-    VALUE_FIELD, after_rendering, focus, focus_neighbor, focus_new, focus_soon, focus_stage,
-    start_typing,
+    VALUE_FIELD, after_rendering, focus_neighbor, focus_new, focus_soon, focus_stage, start_typing,
 };
 use crate::app::dock::palette::VALUE_FIELDS;
 use crate::app::dock::{TARGETS, toggle_tool};
@@ -100,6 +99,20 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
     });
 }
 
+/// Moves the focus to the shortcuts in Help, which is about to open.
+fn focus_shortcuts() {
+    // Help gives the focus back. If nothing had it, the menu would get it, and Space would no longer play.
+    if !has_focus() {
+        focus_stage();
+    }
+    after_rendering(Box::new(|| {
+        if let Some(heading) = find::<HtmlElement>("#shortcuts") {
+            let _ = heading.focus();
+            heading.scroll_into_view();
+        }
+    }));
+}
+
 /// Sends typing to the value of the selected process, before any shortcut sees it.
 fn redirect_typing(event: &KeyboardEvent) {
     let key = event.key();
@@ -165,10 +178,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     // Move the focus to what the key opens or adds.
     match key.as_str() {
         "x" => focus_soon(TARGETS),
-        "?" => after_rendering(Box::new(|| {
-            focus("#shortcuts");
-            find::<Element>("#shortcuts").inspect(|heading| heading.scroll_into_view());
-        })),
+        "?" => focus_shortcuts(),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
             focus_new(VALUE_FIELDS)
         }
