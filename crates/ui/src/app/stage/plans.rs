@@ -137,9 +137,10 @@ fn label_text(
     match command.process() {
         // In manual delivery, a click executes the command instead of canceling it.
         _ if is_manual => t!("let it {action}"),
-        // The label may stand between two cards.
-        Some(id) if frame.compact() => t!("{name} will {action} ×", name = look.names.name(id)),
-        None if frame.compact() => format!("{action} ×"),
+        // A proposal's label may stand between two cards.
+        Some(id) if frame.compact() && matches!(command, Command::Propose { .. }) => {
+            t!("{name} will {action} ×", name = look.names.name(id))
+        }
         Some(id) => t!(
             "{name} will {action} at {time} ms ×",
             name = look.names.name(id),
@@ -149,10 +150,11 @@ fn label_text(
     }
 }
 
-/// Returns a label's area at each height of the stage, from the top down.
+/// Returns a label's area at each height of the stage, the nearest first.
 fn rows(label: Area, frame: Frame) -> impl Iterator<Item = Area> {
-    (1..(frame.height / HALF) as u32).map(move |row| {
-        let y = f64::from(row) * HALF;
+    let offsets = (1..(frame.height / HALF) as i32).flat_map(|rows| [-rows, rows]);
+    offsets.map(move |rows| {
+        let y = label.at.y + f64::from(rows) * HALF;
         Area {
             at: Point { y, ..label.at },
             ..label
