@@ -80,8 +80,10 @@ fn App(props: &AppProps) -> Html {
         return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
-    // The table shares the sandbox's column only with the tab that can spare the room.
-    let has_room = snapshot.tab().is_none_or(|it| builds && it == Tab::Events);
+    // The table shares the sandbox's column only with the tabs that can spare the room.
+    let has_room = snapshot
+        .tab()
+        .is_none_or(|it| builds && matches!(it, Tab::Events | Tab::Text));
     let has_table = place == TablePlace::SideColumn && snapshot.shows_ballots() && has_room;
     let table = has_table.then(|| {
         let painter = painter.clone();
