@@ -41,6 +41,10 @@ fn the_question_mark_opens_help_at_the_shortcuts() {
             page.eval("return document.activeElement.id === 'shortcuts' && document.activeElement.getBoundingClientRect().top < innerHeight / 2").await
         })
         .await;
+        page.press_key(key::ESCAPE).await;
+        wait_for_focus(&page, "Cluster").await;
+        page.press_key(" ").await;
+        wait_for_playing(&page, true).await;
     });
 }
 
@@ -390,6 +394,24 @@ fn every_tab_stop_has_a_name_and_a_visible_focus() {
 async fn focused_process(page: &Page) -> String {
     page.eval("return document.activeElement?.dataset?.process ?? ''")
         .await
+}
+
+#[test]
+fn delete_drops_the_focused_message() {
+    browser_test(async |page| {
+        page.open("").await;
+        page.step().await;
+        page.tab_until("a message", async |page| {
+            page.eval("return document.activeElement.matches('[data-flight]')")
+                .await
+        })
+        .await;
+        page.press_key(key::DELETE).await;
+        page.wait_until("two of three Prepares are left", async |page| {
+            page.messages().await.len() == 2
+        })
+        .await;
+    });
 }
 
 #[test]

@@ -82,6 +82,16 @@ fn a_link_opens_on_the_screen_that_its_sender_saw() {
             open_as_new_visitor(&page, &format!("{query}{}", fragment(&url))).await;
             assert_eq!(page.eval::<bool>(is_lesson).await, expected, "{query}");
         }
+        let before = page.title().await;
+        page.open_in_sandbox("?scenario=duel").await;
+        let other = share(&page).await;
+        open_as_new_visitor(&page, &format!("?lesson{}", fragment(&other))).await;
+        page.set_fragment(fragment(&url)).await;
+        page.wait_until("the pasted link is open", async |page| {
+            page.title().await == before
+        })
+        .await;
+        assert!(page.eval::<bool>(is_lesson).await);
     });
 }
 

@@ -30,7 +30,7 @@ use crate::app::widgets::dialog;
 use crate::view::address::Controls;
 
 /// The keys and their meanings, for the Help dialog.
-pub const KEYS: [(&str, &str); 19] = [
+pub const KEYS: [(&str, &str); 20] = [
     (mark!("Space"), mark!("play, pause, or continue a lesson")),
     (mark!(". and ,"), mark!("one step forward, one step back")),
     ("Home, End", mark!("jump to the start or the end")),
@@ -65,12 +65,13 @@ pub const KEYS: [(&str, &str); 19] = [
     ),
     (
         mark!("Arrows"),
-        mark!("move it; hold Shift for larger steps"),
+        mark!("move a process; hold Shift for larger steps"),
     ),
     (
-        "c, t, Delete",
-        mark!("crash or restart it, make it retry now, remove it"),
+        "c, t",
+        mark!("crash or restart a process, make it retry now"),
     ),
+    ("Delete", mark!("remove a process, or drop a message")),
 ];
 
 /// The elements that handle their own keys.

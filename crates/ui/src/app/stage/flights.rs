@@ -12,11 +12,12 @@ use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
 use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Flight, Painter};
-use crate::app::state::{Action, Dispatch, Page, StageItem, Tool, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, StageItem, Tool, ViewAction};
+use crate::app::widgets::buttons::sender;
 use crate::app::widgets::drawing::append;
 use crate::base::t;
 use crate::scenario::About;
-use crate::simulation::{Envelope, MessageId, Names, Phrase};
+use crate::simulation::{Command, Envelope, MessageId, Names, Phrase, Selector};
 use crate::view::address::Controls;
 use crate::view::description::Moment;
 use crate::view::element;
@@ -152,16 +153,24 @@ pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     })
 }
 
-/// Returns the key handler with which Enter or Space selects the focused message and opens its popover.
+/// Returns the key handler of the focused message: Enter or Space selects it, and Delete drops it.
 pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            enter_card();
-            let item = closest(&event, "[data-flight]").and_then(|flight| message(&flight));
-            dispatch.dispatch(Action::View(ViewAction::Select(item)));
-        }
+    sender(dispatch, |event: KeyboardEvent| {
+        let item = message(&closest(&event, "[data-flight]")?);
+        let action = match (event.key().as_str(), item) {
+            ("Enter" | " ", _) => {
+                enter_card();
+                Action::View(ViewAction::Select(item))
+            }
+            ("Delete" | "Backspace", Some(StageItem::Message(id))) => {
+                focus_stage();
+                let message = Selector::Id(id);
+                Action::Cluster(ClusterAction::Do(Command::Drop { message }))
+            }
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(action)
     })
 }
 
