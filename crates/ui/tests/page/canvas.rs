@@ -195,9 +195,10 @@ fn a_stalled_run_without_retries_offers_moves_that_end_it() {
 fn a_blank_canvas_leads_to_a_first_decision() {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Blank));
-    let mut moves = [follow_advice(&mut user), follow_advice(&mut user)];
-    moves.sort();
-    assert_eq!(moves, ["Add a proposer", "Add an acceptor"]);
+    for _ in 0..3 {
+        assert_eq!(follow_advice(&mut user), "Add an acceptor");
+    }
+    assert_eq!(follow_advice(&mut user), "Add a proposer");
     assert_eq!(user.page.advice().why, "Press Play to propose “Hello”.");
     user.play();
     assert_eq!(user.chosen().as_deref(), Some("Hello"));

@@ -1,7 +1,7 @@
 //! Gathers the advice that applies to every protocol. The build adds what blocks a run.
 
 use crate::base::{ProcessId, t};
-use crate::simulation::{Cluster, Command, Names};
+use crate::simulation::{Cluster, Command, Names, Obstacle};
 use crate::view::address::Controls;
 
 use crate::state::editing::advice::MAX_BUTTONS;
@@ -19,7 +19,15 @@ impl Page {
     pub fn advice(&self) -> Advice {
         let run = &*self.run();
         let (setup, cluster) = (&run.scenario().setup, run.cluster());
-        let obstacle = cluster.obstacle();
+        let mut obstacle = cluster.obstacle();
+        // The hint for a blank canvas recommends three acceptors, so its button keeps adding them until there are.
+        if obstacle == Some(Obstacle::NoProposer)
+            && run.is_fresh()
+            && self.is_sandbox()
+            && cluster.quorums().acceptors().len() < 3
+        {
+            obstacle = Some(Obstacle::NoAcceptor);
+        }
         let mut advice = Advice {
             obstacle,
             ..Advice::default()
