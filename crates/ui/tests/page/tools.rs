@@ -211,16 +211,17 @@ fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
 
 #[test]
 fn a_failing_run_continues_the_users_own_where_that_is_enough() {
-    for notice in ["cut links", "repeated"] {
+    let (process, amnesia) = (duel().id("Q"), paxos_sim::base::Amnesia::NONE);
+    let (groups, crash) = (vec![vec![process]], Command::Crash { process, amnesia });
+    for (faults, notice) in [
+        (vec![Command::Partition { groups }], "repaired"),
+        (vec![crash.clone()], "repaired"),
+        (vec![crash, Command::Restart { process }], "repeated"),
+    ] {
         let mut user = duel();
         user.play();
-        let process = user.id("Q");
-        if notice == "cut links" {
-            let groups = vec![vec![process]];
-            user.edit(ClusterAction::Do(Command::Partition { groups }));
-        } else {
-            user.crash("Q");
-            user.edit(ClusterAction::Do(Command::Restart { process }));
+        for fault in faults {
+            user.edit(ClusterAction::Do(fault));
         }
         user.edit(ClusterAction::SetMutation(
             Mutation::OwnValueAlways.into(),

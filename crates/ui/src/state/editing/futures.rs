@@ -17,8 +17,9 @@ fn mark_of(run: &Run) -> (RunId, BranchId, usize) {
     (run.id(), run.branch().id(), run.commands().count())
 }
 
-/// Continues a run so that two values will be chosen: the network heals, and if that is not enough, one of the run's
-/// proposals is repeated after its end. Returns the run at the last of these commands, and a notice about that command.
+/// Continues a run so that two values will be chosen. Until that is enough, the network heals, crashed processes
+/// restart, and one of the run's proposals is repeated after its end. Returns the run at the last of these commands, and
+/// a notice about that command.
 fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> {
     let will_fail = |run: &BuiltInRun| {
         let end = run.played_ahead(STORY_EVENTS);
@@ -27,11 +28,16 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> 
     let (mut run, scenario) = (run.clone(), run.scenario());
     run.seek_to(run.end());
     run.run_until(scenario.script.last().map_or_default(|(at, _)| *at));
-    let heal = Command::Heal { link: None };
-    if run.cluster().check(&heal).is_ok() {
-        run.apply(heal);
-        if will_fail(&run) {
-            return Some((run, t!("The cut links hid the bug, so they are healed.")));
+    let restarts = scenario
+        .setup
+        .ids()
+        .map(|process| Command::Restart { process });
+    for repair in [Command::Heal { link: None }].into_iter().chain(restarts) {
+        if run.cluster().check(&repair).is_ok() {
+            run.apply(repair);
+            if will_fail(&run) {
+                return Some((run, t!("Faults hid the bug, so they are repaired.")));
+            }
         }
     }
     let run = run.played_ahead(STORY_EVENTS);
