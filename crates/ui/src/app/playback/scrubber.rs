@@ -53,6 +53,8 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
     let row = |class, most: u64| {
         let marks = Mark::spaced(&marks, (end.0 - start) / most).into_iter();
+        // A mark that has stepped aside may be beyond the end.
+        let marks = marks.filter(|&(_, at, _)| at <= end);
         html! { <g {class}>{ for marks.map(|(mark, at, count)| sign(mark, x(at), count)) }</g> }
     };
     let seek = move |time: u64| {
