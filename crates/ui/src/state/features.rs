@@ -47,7 +47,7 @@ pub struct Time {
     /// Returns whether the user prefers reduced motion, which can change while the page is open.
     pub(super) reduced_motion: fn() -> bool,
     /// Whether playback resumes once the open card or the partition tool is closed.
-    pub(super) resumes: bool,
+    pub resumes: bool,
     /// Whether playback may continue beyond the end of the scenario.
     pub(super) past_end: bool,
     pub(super) forecast: Rc<ForecastCache>,

@@ -29,7 +29,7 @@ use crate::simulation::{Cluster, Command, Envelope, Fact, MessageId, Process, Se
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
-    Action, ClusterAction, Dispatch, Editing, Mode, Page, Rests, StageItem, Tool, ViewAction,
+    Action, ClusterAction, Dispatch, Mode, Page, Rests, StageItem, Tool, ViewAction,
     crash_or_restart, front_frame,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
@@ -212,7 +212,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
-            { hints(page, cluster, setup) }
+            { crowd_hint(cluster, setup) }
             { lifted.unwrap_or_default() }
         </svg>
         <div class="value-fields" inert={page.stage.tool != Tool::Drag} onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
@@ -278,7 +278,7 @@ fn motion(
     let is_still = page.time.mode.is_still() || prefers_reduced_motion();
     let mut flights = scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still);
     if is_still && page.is_sandbox() {
-        rests.keep(run.cluster().now(), &mut flights);
+        rests.keep(run.cluster().now(), &mut flights, page.time.resumes);
     }
     Motion {
         routes: scene::message::routes(moment, placement, &flights),
@@ -380,29 +380,16 @@ fn manually_delivered(page: &Page, run: &Run) -> Vec<MessageId> {
     arrived.collect()
 }
 
-/// Draws a hint if the stage is empty, or has too many links or messages to draw.
-fn hints(page: &Page, cluster: &Cluster, setup: &Setup) -> Html {
-    let left_out = if has_too_many_links(setup) {
-        Some(t!(
-            "Too many links to draw. Select a process to see its links."
-        ))
+/// Draws a hint if the stage has too many links or messages to draw.
+fn crowd_hint(cluster: &Cluster, setup: &Setup) -> Option<Html> {
+    let why = if has_too_many_links(setup) {
+        t!("Too many links to draw. Select a process to see its links.")
     } else if cluster.count_under_way() > MAX_DRAWN_MESSAGES {
-        Some(t!(
-            "Too many messages to draw. Showing the next ones to arrive."
-        ))
+        t!("Too many messages to draw. Showing the next ones to arrive.")
     } else {
-        None
+        return None;
     };
-    html! {
-        <>
-            if let Some(why) = left_out {
-                <text class="empty" x="50%" y="98%">{ why }</text>
-            }
-            if setup.processes.is_empty() && page.takes_proposals() {
-                <text class="empty" x="50%" y="50%">{ t!("Add a proposer and some acceptors to begin.") }</text>
-            }
-        </>
-    }
+    Some(html! { <text class="empty" x="50%" y="98%">{ why }</text> })
 }
 
 /// Returns the key handler of a focused process.

@@ -7,6 +7,8 @@ use crate::view::style::Style;
 
 /// The most positions that are kept from earlier pauses.
 const MAX_EARLIER: usize = 200;
+/// Messages stay clear of each other for about one part in this many of their flight.
+const SOON: u64 = 6;
 
 /// The messages as they were first laid out at the latest pause, sorted by id.
 #[derive(Default)]
@@ -25,27 +27,44 @@ struct Rest {
 
 impl Rests {
     /// Puts the messages back where they were, if no time has passed and none is new or has another path. A fault in
-    /// the past opens a branch, so this also holds across branches.
-    pub fn keep(&mut self, time: Millis, flights: &mut [Flight<Style>]) {
+    /// the past opens a branch, so this also holds across branches. If this pause `interrupts` playback soon after the
+    /// previous one, they stay where they have flown since.
+    pub fn keep(&mut self, time: Millis, flights: &mut [Flight<Style>], interrupts: bool) {
         let known = |flight: &Flight<Style>| {
-            let known = self.find(time, flight.envelope.id)?;
-            let is_same = known.way == flight.way && known.label == flight.label;
-            is_same.then_some((known.pose, known.labelled))
+            let (known, envelope) = (self.find(self.time, flight.envelope.id)?, &flight.envelope);
+            if known.way != flight.way || known.label != flight.label {
+                return None;
+            }
+            let mut pose = known.pose;
+            let passed = time.0.checked_sub(self.time.0)?;
+            if passed > 0 {
+                let from = Some((self.time.0 as f64, pose.at));
+                pose.at = if known.labelled {
+                    flight.label_at(time.0 as f64, from)
+                } else {
+                    flight.at(time.0 as f64, from)
+                };
+            }
+            let is_soon = passed * SOON <= envelope.arrives.since(envelope.since).0;
+            (passed == 0 || interrupts && is_soon && !envelope.held)
+                .then_some((pose, known.labelled))
         };
-        let Some(rests) = flights.iter().map(known).collect::<Option<Vec<_>>>() else {
-            self.earlier.extend(self.flights.iter().map(|flight| Rest {
-                time: self.time,
-                id: flight.envelope.id,
-                at: flight.pose.at,
-            }));
-            self.earlier
-                .drain(..self.earlier.len().saturating_sub(MAX_EARLIER));
-            (self.time, self.flights) = (time, flights.to_vec());
-            return;
-        };
-        for (flight, rest) in flights.iter_mut().zip(rests) {
-            (flight.pose, flight.labelled) = rest;
+        if let Some(rests) = flights.iter().map(known).collect::<Option<Vec<_>>>() {
+            for (flight, rest) in flights.iter_mut().zip(rests) {
+                (flight.pose, flight.labelled) = rest;
+            }
+            if time == self.time {
+                return;
+            }
         }
+        self.earlier.extend(self.flights.iter().map(|flight| Rest {
+            time: self.time,
+            id: flight.envelope.id,
+            at: flight.pose.at,
+        }));
+        self.earlier
+            .drain(..self.earlier.len().saturating_sub(MAX_EARLIER));
+        (self.time, self.flights) = (time, flights.to_vec());
     }
 
     /// Returns where a message was shown at this time, if the run was paused then.
