@@ -36,7 +36,7 @@ pub struct Child {
     pub from: Cell<Option<(f64, Point)>>,
     /// Whether the message shows its label.
     pub labelled: CachedAttribute,
-    /// Whether the message is hidden behind another message's label.
+    /// Whether the message is hidden behind another message's label, or behind a process.
     pub behind: CachedAttribute,
     /// Whether the Tab key reaches the element.
     pub focusable: CachedAttribute,

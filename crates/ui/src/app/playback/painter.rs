@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::app::browser::identity::ByAddress;
 use crate::app::state::{Dispatch, Page};
-use crate::base::t;
+use crate::base::{ProcessId, t};
 use crate::simulation::{Envelope, MessageId, Millis, Network};
 
 use super::marker_batch::MarkerBatch;
@@ -67,6 +67,8 @@ const CAUGHT: f64 = 1_500.0;
 pub struct Surroundings {
     /// The areas that labels must not cover.
     pub taken: Vec<Area>,
+    /// The number of processes, whose areas come first in `taken`.
+    pub processes: usize,
     /// The size of the stage.
     pub size: (f64, f64),
     /// The countdown rings of timers.
@@ -213,22 +215,33 @@ impl Painter {
                 .filter(|(_, label)| label.shown),
         );
         self.nodes.each(|index, child| {
+            let Some(flight) = flights.get(index) else {
+                return;
+            };
             let label = shown.iter().find(|(owner, _)| *owner == index);
             child.labelled.set(&child.node, label.is_some());
             let at = match label {
                 Some((_, label)) => Some(label.area.at),
-                None => flights
-                    .get(index)
-                    .and_then(|flight| position(flight, child, false)),
+                None => position(flight, child, false),
             };
             let Some(at) = at else { return };
             child.put(at);
-            // A moving marker passes behind labels, so it hides from those that its node would be painted over.
+            // A moving marker passes behind labels and other processes, so it hides from those that its node would be
+            // painted over.
             let marker = Area { at, w: 7.0, h: 7.0 };
             let covers = |(owner, label): &(usize, Label)| {
                 *owner < index && marker.covers(&label.area) > 0.0
             };
-            let is_behind = !still && label.is_none() && shown.iter().any(covers);
+            let is_passed = |(id, area): (usize, &Area)| {
+                let envelope = &flight.trajectory.envelope;
+                marker.grown(-6.0).covers(area) > 0.0
+                    && ![envelope.from, envelope.to].contains(&ProcessId(id as u16))
+            };
+            let mut processes = surroundings.taken[..surroundings.processes]
+                .iter()
+                .enumerate();
+            let is_behind =
+                !still && label.is_none() && (shown.iter().any(covers) || processes.any(is_passed));
             child.behind.set(&child.node, is_behind);
         });
     }

@@ -101,6 +101,7 @@ pub fn use_layers(
     };
     let surroundings = Surroundings {
         taken: scene.taken(placement),
+        processes: placement.figures.len(),
         size: (placement.frame.width, placement.frame.height),
         rings: scene.timers.clone(),
         retries: motion.retries.iter().map(|&(_, due)| due).collect(),
