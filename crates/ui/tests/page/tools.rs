@@ -214,8 +214,8 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
     let (process, amnesia) = (duel().id("Q"), paxos_sim::base::Amnesia::NONE);
     let (groups, crash) = (vec![vec![process]], Command::Crash { process, amnesia });
     for (faults, notice) in [
-        (vec![Command::Partition { groups }], "repaired"),
-        (vec![crash.clone()], "repaired"),
+        (vec![Command::Partition { groups }], "healed"),
+        (vec![crash.clone()], "restarts"),
         (vec![crash, Command::Restart { process }], "repeated"),
     ] {
         let mut user = duel();
@@ -286,7 +286,7 @@ fn faults_move_no_resting_message() {
         let placement = layout.placement(&[]);
         let scene = Stage::default().scene(&moment, placement, Focus::default());
         let mut flights = scene.flights(&moment, placement, 100, true);
-        rests.keep(run.cluster().now(), &mut flights);
+        rests.keep(run.cluster().now(), &mut flights, true);
         Vec::from_iter(flights.iter().map(|it| (it.envelope.id, it.pose.at)))
     };
     let before = resting(&user, &mut rests);
@@ -298,6 +298,12 @@ fn faults_move_no_resting_message() {
     assert_eq!(resting(&user, &mut rests), before[1..]);
     let dropped_at = Millis(user.time());
     assert_eq!(rests.position(dropped_at, dropped), Some(at));
+    user.act(Action::Time(TimeAction::RunTo(Millis(61))));
+    let soon = resting(&user, &mut rests);
+    assert_eq!(soon.len(), before.len() - 1);
+    for ((_, now), (_, then)) in soon.iter().zip(&before[1..]) {
+        assert!((now.x - then.x).hypot(now.y - then.y) < 20.0, "{soon:?}");
+    }
     // The cross of the dropped message stays in its place at the next pause.
     user.act(Action::Time(TimeAction::RunTo(Millis(70))));
     resting(&user, &mut rests);

@@ -121,7 +121,11 @@ impl Page {
         }
         let was_at_rest = self.is_at_rest();
         let had_messages_in_flight = self.has_messages_in_flight();
+        let was_unbranched = self.run().branches().len() == 1;
         self.run_to_command().apply(command);
+        if was_unbranched && self.run().branches().len() > 1 && self.is_sandbox() {
+            self.notify(t!("Acting in the past began a new branch. The old one is kept.").into());
+        }
         // If the command has needed a new run, one Undo returns to the old one.
         self.record_switch(t!("undo" @ "pick another round"), left);
         // In manual delivery, the user's action stops automatic playback.

@@ -28,15 +28,21 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> 
     let (mut run, scenario) = (run.clone(), run.scenario());
     run.seek_to(run.end());
     run.run_until(scenario.script.last().map_or_default(|(at, _)| *at));
-    let restarts = scenario
-        .setup
-        .ids()
-        .map(|process| Command::Restart { process });
-    for repair in [Command::Heal { link: None }].into_iter().chain(restarts) {
+    let heal = (
+        Command::Heal { link: None },
+        t!("The cut links hid the bug, so they are healed."),
+    );
+    let restart = |process| {
+        (
+            Command::Restart { process },
+            t!("A crash hid the bug, so the process restarts."),
+        )
+    };
+    for (repair, why) in [heal].into_iter().chain(scenario.setup.ids().map(restart)) {
         if run.cluster().check(&repair).is_ok() {
             run.apply(repair);
             if will_fail(&run) {
-                return Some((run, t!("Faults hid the bug, so they are repaired.")));
+                return Some((run, why));
             }
         }
     }

@@ -388,16 +388,22 @@ impl Caption<'_> {
         let cluster = self.names.cluster();
         let (connected, running) = (proposers_with_quorum(cluster), running(cluster));
         let mut proposers = running.iter().filter(|&id| cluster.roles(id).proposer);
-        if connected.is_empty() {
-            return tp!("{event}, and no proposer can reach a quorum.");
+        let are_all = proposers.all(|id| connected.contains(id));
+        let has_servers = self.names.setup().protocol.has_log();
+        if connected.is_empty() && has_servers {
+            tp!("{event}, and no server can reach a quorum.")
+        } else if connected.is_empty() {
+            tp!("{event}, and no proposer can reach a quorum.")
+        } else if are_all && has_servers {
+            tp!("{event}, and every running server can reach a quorum.")
+        } else if are_all {
+            tp!("{event}, and every running proposer can reach a quorum.")
+        } else {
+            tp!(
+                "{event}, and only {proposers} can reach a quorum.",
+                proposers = self.names.list(&connected)
+            )
         }
-        if proposers.all(|id| connected.contains(id)) {
-            return tp!("{event}, and every running proposer can reach a quorum.");
-        }
-        tp!(
-            "{event}, and only {proposers} can reach a quorum.",
-            proposers = self.names.list(&connected)
-        )
     }
 
     /// Says whether the proposer that has lost a request or a reply can do without it.
