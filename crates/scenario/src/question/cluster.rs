@@ -3,11 +3,11 @@
 
 use std::sync::Arc;
 
-use crate::base::{ProcessId, ProcessSet, Quorum, Quorums};
+use crate::base::{Amnesia, ProcessId, ProcessSet, Quorum, Quorums};
 use crate::checker::{Model, ModelError, ModelNames, Sets, WEIGHED_LIMIT};
 use crate::protocol::Mutation;
 use crate::scenario::Scenario;
-use crate::simulation::{Command, read_quorums, read_shape};
+use crate::simulation::{Command, Setup, read_quorums, read_shape};
 
 /// Quorums that a size cannot describe, in the notation that the user writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -154,6 +154,27 @@ impl Scenario {
         let commands = || self.commands().map(|(_, command)| command);
         commands().any(|its| matches!(its, Command::Reconfigure { change, .. } if change.remove.contains(&server)))
             && !commands().any(|its| *its == Command::Restart { process: server })
+    }
+
+    /// Switches on an amnesia rule of the `checked` setup instead of having each crash specify that same loss. The run
+    /// stays the same, but now shows its bug, and is safe without it.
+    #[doc(hidden)]
+    pub fn adopt_amnesia_rule(&mut self, checked: &Setup) {
+        for rule in checked.rules() {
+            let mut alone = Setup::default();
+            alone.set_rule(rule, true);
+            let lost = alone.mutations.amnesia().or(alone.log_mutations.amnesia());
+            let differs = |command: &Command| matches!(command, Command::Crash { amnesia, .. } if *amnesia != lost);
+            if lost.is_none() || self.commands().any(|(_, command)| differs(command)) {
+                continue;
+            }
+            self.setup.set_rule(rule, true);
+            for (_, command) in &mut self.script {
+                if let Command::Crash { amnesia, .. } = command {
+                    *amnesia = Amnesia::NONE;
+                }
+            }
+        }
     }
 
     /// For each crash in the scenario that loses stored state, returns the amnesia rule that it breaks. Crashes of

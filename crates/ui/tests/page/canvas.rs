@@ -358,6 +358,36 @@ fn undone_proposals_return_to_their_fields() {
 }
 
 #[test]
+fn a_counterexample_shows_its_amnesia_as_a_bug_that_can_be_removed() {
+    use paxos_checker::checker::{Limits, Verdict, check};
+    use paxos_sim::protocol::single::{Invariant, Mutation};
+
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Sandbox));
+    let bug = Mutation::Amnesia.into();
+    user.edit(ClusterAction::SetMutation(bug, true));
+    let scenario = user.page.as_played();
+    let question = paxos_scenario::question::Question::default();
+    let posed = question.pose(Some(&scenario)).unwrap();
+    let Verdict::Violated { trace, .. } = check(&posed.model, Limits::default()).unwrap().verdict
+    else {
+        panic!("the rule is needed")
+    };
+    let found = scenario.counterexample(&posed.model, &trace, Invariant::Agreement, &posed.names);
+    user.act(Action::Open(OpenAction::Counterexample(
+        found.unwrap().into(),
+    )));
+    assert_eq!(user.run().scenario().setup.rules(), [bug]);
+    let fails = |user: &User| {
+        let end = user.run().played_ahead(10_000);
+        end.cluster().failure(Invariant::Agreement).is_some()
+    };
+    assert!(fails(&user));
+    user.edit(ClusterAction::SetMutation(bug, false));
+    assert!(!fails(&user));
+}
+
+#[test]
 fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() {
     use paxos_checker::checker::{Limits, Verdict, check};
     use paxos_sim::protocol::single::{Invariant, Mutation, Mutations};

@@ -296,7 +296,9 @@ impl Page {
     fn begin_counterexample(&mut self, scenario: &Scenario) -> RunId {
         let checked = self.run().id();
         self.stage.selected = None;
-        self.begin_keeping_if(scenario.clone(), None, true);
+        let mut scenario = scenario.clone();
+        scenario.adopt_amnesia_rule(&self.scenario().setup);
+        self.begin_keeping_if(scenario, None, true);
         let run = self.run().id();
         self.tools.checked = Some((run, checked));
         run
