@@ -144,13 +144,23 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
 
 /// Describes where the runs diverge.
 fn divergence(comparison: &Comparison) -> Html {
-    let Some(Parting { at, says, .. }) = &comparison.parting else {
+    let Some(Parting {
+        at, says, event, ..
+    }) = &comparison.parting
+    else {
         return html! { <p class="parted"><b>{ t!("Both runs are the same.") }</b></p> };
     };
-    let names = comparison.sides.iter().map(|side| &side.name);
-    let says = names.zip(says).map(|(name, says)| {
+    let says = comparison.sides.iter().zip(says).map(|(side, says)| {
+        let name = match side.run.recorded().get(*event) {
+            Some(next) if next.at > *at => t!(
+                "{name}, at {time}",
+                name = side.name,
+                time = comparison.moment(next.at)
+            ),
+            _ => side.name.clone(),
+        };
         let says = says.as_deref().unwrap_or(t!("nothing more happens"));
-        html! { <span><b>{ with_label(name, "") }</b>{ full_stop(&says) }</span> }
+        html! { <span><b>{ with_label(&name, "") }</b>{ full_stop(&says) }</span> }
     });
     html! { <p class="parted"><b>{ with_space(&t!("The runs diverge at {time}.", time = comparison.moment(*at))) }</b>{ for says }</p> }
 }

@@ -147,12 +147,11 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     let is_wrong = !props.is_valid && !props.text.is_empty();
     let proposer = *id;
     let onclick = sender(dispatch, move |event: MouseEvent| {
-        if let Ok(Some(empty)) = closest(&event, "form")?.query_selector("input:placeholder-shown")
-        {
-            let _ = empty.unchecked_into::<HtmlElement>().focus();
-            return None;
+        // Without a value, a notice asks for one.
+        match closest(&event, "form")?.query_selector("input:placeholder-shown") {
+            Ok(Some(empty)) => drop(empty.unchecked_into::<HtmlElement>().focus()),
+            _ => focus_stage(),
         }
-        focus_stage();
         Some(Action::Cluster(ClusterAction::ProposeAlone(proposer)))
     });
     let button_place = if props.area.w >= ROOM_FOR_LABEL {

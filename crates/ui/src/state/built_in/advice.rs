@@ -56,7 +56,7 @@ impl Page {
         {
             return None;
         }
-        if setup.rules().iter().all(|rule| rule.is_variant()) {
+        if setup.rules().iter().all(|rule| rule.is_variant()) && cluster.quorums().intersect() {
             if run.is_fresh() || setup.possible_rules().is_empty() {
                 return None;
             }

@@ -236,7 +236,7 @@ impl<'a, P: Described> Strip<'a, P> {
             Fact::Chosen { vote, before, .. } => (vote, before),
             Fact::Violated { invariant } => {
                 let invariant = translate(invariant.name());
-                return Some(("wrong", t!("the invariant {invariant} is violated")));
+                return Some(("wrong", t!("violates {invariant}")));
             }
             Fact::Partitioned { .. } => return Some(("wrong", t!("noun" @ "partition").into())),
             Fact::Cut { .. } => return Some(("wrong", t!("link cut").into())),
