@@ -214,9 +214,9 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
     let (process, amnesia) = (duel().id("Q"), paxos_sim::base::Amnesia::NONE);
     let (groups, crash) = (vec![vec![process]], Command::Crash { process, amnesia });
     for (faults, notice) in [
-        (vec![Command::Partition { groups }], "healed"),
-        (vec![crash.clone()], "restarts"),
-        (vec![crash, Command::Restart { process }], "repeated"),
+        (vec![Command::Partition { groups }], "The network heals."),
+        (vec![crash.clone()], "Q restarts."),
+        (vec![crash, Command::Restart { process }], "proposes again."),
     ] {
         let mut user = duel();
         user.play();

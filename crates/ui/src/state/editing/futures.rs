@@ -5,6 +5,7 @@ use std::sync::Arc;
 use paxos_scenario::history::Run as BuiltInRun;
 use paxos_scenario::possible::future;
 
+use crate::base::i18n::add_sentence;
 use crate::base::t;
 use crate::history::{BranchId, Run, RunId};
 use crate::protocol::Invariant;
@@ -18,9 +19,8 @@ fn mark_of(run: &Run) -> (RunId, BranchId, usize) {
 }
 
 /// Continues a run so that two values will be chosen. Until that is enough, the network heals, crashed processes
-/// restart, and one of the run's proposals is repeated after its end. Returns the run at the last of these commands, and
-/// a notice about that command.
-fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> {
+/// restart, and one of the run's proposals is repeated after its end. Returns the run at the last of these commands.
+fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
     let will_fail = |run: &BuiltInRun| {
         let end = run.played_ahead(STORY_EVENTS);
         end.cluster().failure(Invariant::Agreement).is_some()
@@ -28,21 +28,15 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> 
     let (mut run, scenario) = (run.clone(), run.scenario());
     run.seek_to(run.end());
     run.run_until(scenario.script.last().map_or_default(|(at, _)| *at));
-    let heal = (
-        Command::Heal { link: None },
-        t!("The cut links hid the bug, so they are healed."),
-    );
-    let restart = |process| {
-        (
-            Command::Restart { process },
-            t!("A crash hid the bug, so the process restarts."),
-        )
-    };
-    for (repair, why) in [heal].into_iter().chain(scenario.setup.ids().map(restart)) {
+    let restarts = scenario
+        .setup
+        .ids()
+        .map(|process| Command::Restart { process });
+    for repair in [Command::Heal { link: None }].into_iter().chain(restarts) {
         if run.cluster().check(&repair).is_ok() {
             run.apply(repair);
             if will_fail(&run) {
-                return Some((run, why));
+                return Some(run);
             }
         }
     }
@@ -56,8 +50,7 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<(BuiltInRun, &'static str)> 
             let mut continued = run.clone();
             continued.apply(command.clone());
             if will_fail(&continued) {
-                let why = t!("The bug needs a later ballot, so a proposal is repeated.");
-                return Some((continued, why));
+                return Some(continued);
             }
         }
     }
@@ -107,7 +100,7 @@ impl Page {
             return;
         }
         let found = self.run().built_in().and_then(continued_to_failure);
-        let Some((found, why)) = found else {
+        let Some(found) = found else {
             let why = t!(
                 "Continuing your run does not show the bug, so the model checker looks for another run."
             );
@@ -115,9 +108,21 @@ impl Page {
             return self.start_check();
         };
         let given = self.run().commands().count();
+        let mut notice = String::from(t!("The run goes on until the bug shows."));
+        for (_, command) in found.commands().skip(given) {
+            let name = |id| found.scenario().setup.spec(id).shown();
+            let sentence = match *command {
+                Command::Restart { process } => t!("{name} restarts.", name = name(process)),
+                Command::Propose { process, .. } => {
+                    t!("{name} proposes again.", name = name(process))
+                }
+                _ => t!("The network heals.").into(),
+            };
+            add_sentence(&mut notice, &sentence);
+        }
         self.play_instead(found);
         self.group_commands_since(given);
-        self.notify(why.into());
+        self.notify(notice);
     }
 
     /// Replaces the shown run with a continuation of it, and plays that.
