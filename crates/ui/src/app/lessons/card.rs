@@ -8,6 +8,7 @@
 use icondata_lu::LuChevronLeft;
 use yew::prelude::*;
 
+use crate::app::panels::sheet::lower_sheet;
 use crate::app::parts::PARTS;
 use crate::app::rich_text::with_label;
 use crate::app::widgets::buttons::{
@@ -147,7 +148,11 @@ fn resume(page: &Page, dispatch: &Dispatch, class: Option<&'static str>) -> Html
 fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
     let show = Action::History(HistoryAction::ShowRun(page.checked_run()?));
     let enter = Action::Screen(ScreenAction::Enter(Screen::Build));
-    let onclick = press_all(dispatch, [show, enter]).reform(focusing_stage);
+    let (back, dispatch) = (press_all(dispatch, [show, enter]), dispatch.clone());
+    let onclick = move |event| {
+        back.emit(focusing_stage(event));
+        lower_sheet(&dispatch);
+    };
     Some(html! { <button type="button" {class} {onclick}>{ t!("Back to your cluster") }</button> })
 }
 
