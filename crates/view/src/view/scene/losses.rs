@@ -107,6 +107,10 @@ impl Scene {
             let Fact::Lost { envelope, why } = &event.fact else {
                 return None;
             };
+            // The cross marked the cut, and would stand somewhere else without it.
+            if *why == LossReason::CutWhenSent && !cluster.is_cut(envelope.from, envelope.to) {
+                return None;
+            }
             let end = || {
                 Some(
                     self.way_until_lost(placement, envelope, (event.at, *why))?

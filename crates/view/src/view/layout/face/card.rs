@@ -383,7 +383,8 @@ impl Writer {
         let reach = area.w - padding;
         let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
-            old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
+            // In one line, the old value gives way to a new one that needs at most half of it.
+            old + new > 2.0 * reach && new > reach && old.max(new) <= 2.0 * reach
         });
         if self.is_long_vote(reach, field) {
             self.stacked_vote(area, field);
