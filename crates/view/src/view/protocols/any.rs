@@ -241,6 +241,10 @@ impl Described for Any {
         let marked = marked.filter(|quorum| {
             quorum.chosen || quorum.missing() == 0 && !it.subject.is_empty() || is_stalled()
         });
+        // A value stays chosen while later ballots run.
+        let marked = marked.or(all
+            .iter()
+            .find(|quorum| quorum.chosen && it.subject.is_empty()));
         // Two chosen values are one fact, so both of their quorums are outlined, whatever the subject is.
         let rival = all.iter().skip(1).rfind(|quorum| quorum.chosen);
         let quorums = match rival {
