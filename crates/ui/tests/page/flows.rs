@@ -145,6 +145,24 @@ fn in_manual_delivery_only_what_the_user_delivers_arrives() {
 }
 
 #[test]
+fn undo_takes_back_both_switches_of_manual_delivery() {
+    let mut user = five_acceptors();
+    user.propose("P", "tea");
+    user.play();
+    user.act(Action::Time(TimeAction::Seek(Millis(10))));
+    user.crash("A");
+    assert!(user.has_notice("began a new branch"));
+    let run = user.run().id();
+    user.act(Action::Delivery(DeliveryAction::Manual));
+    assert!(user.has_notice("a copy of one branch"));
+    user.act(Action::Delivery(DeliveryAction::Timed));
+    user.undo();
+    assert!(user.page.is_manual());
+    user.undo();
+    assert_eq!((user.run().id(), user.run().commands().count()), (run, 2));
+}
+
+#[test]
 fn a_change_of_rules_replays_every_branch() {
     let mut user = five_acceptors();
     user.propose("P", "tea");

@@ -28,6 +28,14 @@ pub fn crash_or_restart(process: ProcessId, is_up: bool) -> Command {
 
 impl Page {
     pub(in crate::state) fn reduce_cluster(&mut self, action: ClusterAction) {
+        let (run, branches) = (self.run().id(), self.run().branches().len());
+        self.change_cluster(action);
+        if self.is_sandbox() && self.run().id() == run && self.run().branches().len() > branches {
+            self.notify(t!("Acting in the past began a new branch. The old one is kept.").into());
+        }
+    }
+
+    fn change_cluster(&mut self, action: ClusterAction) {
         match action {
             // In manual delivery, the list of next actions proposes a typed value as a plain command, so clear the
             // input field afterward.
@@ -121,11 +129,7 @@ impl Page {
         }
         let was_at_rest = self.is_at_rest();
         let had_messages_in_flight = self.has_messages_in_flight();
-        let was_unbranched = self.run().branches().len() == 1;
         self.run_to_command().apply(command);
-        if was_unbranched && self.run().branches().len() > 1 && self.is_sandbox() {
-            self.notify(t!("Acting in the past began a new branch. The old one is kept.").into());
-        }
         // If the command has needed a new run, one Undo returns to the old one.
         self.record_switch(t!("undo" @ "pick another round"), left);
         // In manual delivery, the user's action stops automatic playback.

@@ -82,10 +82,16 @@ impl Page {
             };
             self.begin(Scenario::clone(manual_run.scenario()), Some(change));
         } else {
+            let has_branches = self.run().branches().len() > 1;
             self.switch_run(what, |session| {
                 session.add(manual_run);
                 true
             });
+            if has_branches {
+                self.notify(
+                    t!("This is a copy of one branch. Undo brings back the others.").into(),
+                );
+            }
         }
         self.history.switched_to_manual = Some(self.progress());
         self.stage.held_back = None;

@@ -223,7 +223,7 @@ impl Page {
 
     /// Takes back the latest edit as a new edit with the label `what`, which can itself be undone.
     pub(in crate::state) fn reverse_last_edit(&mut self, what: &str) {
-        let step = self.history.undo_stack.pop();
+        let step = self.history.undo_stack.last().cloned();
         if let Some(back) = step.and_then(|step| self.restore(step)) {
             self.record_edit(what.into(), back.target);
         }
