@@ -75,13 +75,12 @@ impl Scene {
             .then_some(())?;
         let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
         let way = Way::between(from, to, 14.0);
-        let share = match why {
-            // The network link was already cut, so the cross is at a partition's divider, or else near the sender.
-            LossReason::CutWhenSent => {
-                let crossings = self.walls.iter().filter_map(|wall| wall.crosses(&way));
-                crossings.reduce(f64::min).unwrap_or(0.12)
-            }
-            LossReason::Chance => 0.5,
+        let crossings = self.walls.iter().filter_map(|wall| wall.crosses(&way));
+        let share = match (why, crossings.reduce(f64::min)) {
+            // A loss to a partition is marked on its divider.
+            (LossReason::CutWhenSent | LossReason::CutOnTheWay, Some(divider)) => divider,
+            (LossReason::CutWhenSent, None) => 0.12,
+            (LossReason::Chance, _) => 0.5,
             _ => f64::from(envelope.progress(at)) / 1e6,
         };
         let end = self.clear_point(placement, way, share)?;
@@ -108,7 +107,9 @@ impl Scene {
                 return None;
             };
             // The cross marked the cut, and would stand somewhere else without it.
-            if *why == LossReason::CutWhenSent && !cluster.is_cut(envelope.from, envelope.to) {
+            if matches!(why, LossReason::CutWhenSent | LossReason::CutOnTheWay)
+                && !cluster.is_cut(envelope.from, envelope.to)
+            {
                 return None;
             }
             let end = || {
