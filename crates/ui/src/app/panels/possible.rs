@@ -60,7 +60,12 @@ pub fn possible(page: &Page, dispatch: &Dispatch) -> Html {
         }
     };
     let title = t!("Can still be chosen");
-    html! { <section class="possible" aria-label={title}><h2>{ title }</h2>{ content }</section> }
+    let heading = if run.cluster().chosen().is_some() {
+        t!("Possible values")
+    } else {
+        title
+    };
+    html! { <section class="possible" aria-label={title}><h2>{ heading }</h2>{ content }</section> }
 }
 
 fn offer(dispatch: &Dispatch, value: Arc<str>, label: String) -> Html {
