@@ -78,6 +78,7 @@ pub fn flights(
         key_ballot: None,
         left_behind: Vec::new(),
         shows_only_cited: false,
+        is_interrupted: false,
         extra_rows: Default::default(),
     };
     let placement = Placement {

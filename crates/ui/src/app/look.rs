@@ -97,6 +97,7 @@ impl<'a> Look<'a> {
             key_ballot: None,
             left_behind: Vec::new(),
             shows_only_cited: false,
+            is_interrupted: false,
             extra_rows: Default::default(),
         };
         Active::lines(&moment, id, process)

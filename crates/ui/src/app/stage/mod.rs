@@ -125,6 +125,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let cluster = known.as_ref().unwrap_or(run.cluster());
     let mut moment = Moment::new(setup, cluster, frame);
     (moment.viewer, moment.key_ballot) = (seen_as, run.built_in().and_then(|it| it.key_ballot()));
+    moment.is_interrupted = page.time.resumes;
     if page.teaching.asked.is_none() {
         moment.left_behind = left_behind(run);
     }

@@ -40,6 +40,8 @@ pub struct Moment<'a, P: Protocol> {
     pub left_behind: Vec<MessageId>,
     /// Whether a pause shows only the messages that the caption cites, with their whole labels.
     pub shows_only_cited: bool,
+    /// Whether playback is only held while the user picks an action, so that even new messages stay where they are.
+    pub is_interrupted: bool,
 }
 
 impl<'a, P: Described> Moment<'a, P> {
@@ -53,6 +55,7 @@ impl<'a, P: Described> Moment<'a, P> {
             key_ballot: None,
             left_behind: Vec::new(),
             shows_only_cited: false,
+            is_interrupted: false,
             extra_rows: frame.extra_rows(),
         }
     }

@@ -189,7 +189,9 @@ pub(crate) fn lay_out<P: Described>(
         // Resting messages avoid the processes and all existing text.
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
-        rest(&mut flights, &alike, cluster.now(), still, &taken, frame);
+        // A millisecond later, a message that has just been sent is moving like any other.
+        let now = cluster.now().after(Millis(moment.is_interrupted.into()));
+        rest(&mut flights, &alike, now, still, &taken, frame);
         if is_focused {
             label_beside_links(&mut flights, names, &taken, frame);
         }
