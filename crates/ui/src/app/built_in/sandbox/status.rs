@@ -138,10 +138,9 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         let look = Look::new(setup, cluster).shortened(MAX_OUTCOME_VALUE_CHARS);
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
     });
-    // This button comes and goes, so it stands before the repairs, which then keep their places.
-    if let Some(next) = page.next_toward_conflict(run, &advice) {
-        advice.moves.insert(0, next);
-    }
+    advice.moves.extend(page.next_toward_conflict(run, &advice));
+    // The row fills from its end, so that Heal keeps its place while other buttons come and go.
+    advice.moves.reverse();
     // During playback, screen readers get the page's announcements of important events instead.
     let live = if page.time.mode.is_playing() {
         "off"
