@@ -40,7 +40,7 @@ pub struct Moment<'a, P: Protocol> {
     pub left_behind: Vec<MessageId>,
     /// Whether a pause shows only the messages that the caption cites, with their whole labels.
     pub shows_only_cited: bool,
-    /// Whether playback is only held while the user picks an action, so that even new messages stay where they are.
+    /// Whether playback is only held while the user picks an action, so that messages should stay where they are.
     pub is_interrupted: bool,
 }
 

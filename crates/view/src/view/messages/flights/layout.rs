@@ -189,9 +189,8 @@ pub(crate) fn lay_out<P: Described>(
         // Resting messages avoid the processes and all existing text.
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
-        // A millisecond later, a message that has just been sent is moving like any other.
-        let now = cluster.now().after(Millis(moment.is_interrupted.into()));
-        rest(&mut flights, &alike, now, still, &taken, frame);
+        let pause = (cluster.now(), moment.is_interrupted);
+        rest(&mut flights, &alike, pause, still, &taken, frame);
         if is_focused {
             label_beside_links(&mut flights, names, &taken, frame);
         }
@@ -204,13 +203,22 @@ pub(crate) fn lay_out<P: Described>(
 fn rest(
     flights: &mut [Flight<Style>],
     alike: &[usize],
-    now: Millis,
+    (now, is_interrupted): (Millis, bool),
     still: bool,
     taken: &[Area],
     frame: Frame,
 ) {
     let rests = |flight: &Flight<Style>| {
         (still || flight.envelope.held) && !flight.envelope.message.recedes
+    };
+    // A new message rests well along its link, so that the copies of a broadcast are apart. If playback is only
+    // interrupted, one without copies counts as already moving, and so stays where it is.
+    let share = |envelope: &Envelope<Style>| {
+        let is_copy = |other: &&Flight<Style>| {
+            (other.envelope.from, other.envelope.since) == (envelope.from, envelope.since)
+        };
+        let stays = is_interrupted && flights.iter().filter(is_copy).count() == 1;
+        f64::from(envelope.progress(now).max(stays.into())) / 1e6
     };
     let all = flights
         .iter()
@@ -225,7 +233,7 @@ fn rest(
         },
         alike,
         held: flight.envelope.held,
-        share: f64::from(flight.envelope.progress(now)) / 1e6,
+        share: share(&flight.envelope),
     });
     let resting: Vec<Resting> = resting.collect();
     let poses = poses(&resting, taken, (frame.width, frame.height));
