@@ -101,7 +101,8 @@ impl Space {
 
     /// Reserves the best position for a label of this width beside a mark. Any number of lines may pass behind the
     /// label. It follows the mark if it can, because before it, it would tell of an event that has not happened yet.
-    pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
+    /// With `only_after`, it has to.
+    pub fn beside_mark(&mut self, at: Point, width: f64, only_after: bool) -> Option<OrientedBox> {
         let place = |right: f64, y| {
             let x = at.x + right * (width / 2.0 + 11.0);
             OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
@@ -110,8 +111,11 @@ impl Space {
         // Before the mark are the messages that led to it. The label may move down a little to avoid them.
         let below = (1..4).map(|down| at.y + f64::from(down) * 2.0 * LINE_OFFSET);
         let before = Vec::from_iter(near.into_iter().chain(below).map(|y| place(-1.0, y)));
-        self.best(&near.map(|y| place(1.0, y)), None)
-            .or_else(|| self.best(&before, None))
+        let after = self.best(&near.map(|y| place(1.0, y)), None);
+        if after.is_some() || only_after {
+            return after;
+        }
+        self.best(&before, None)
     }
 
     /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own

@@ -206,7 +206,10 @@ impl<'a, P: Described> Strip<'a, P> {
         }
         let outcomes = Vec::from_iter(marks.iter().filter_map(|(mark, fact)| {
             let (class, says) = self.outcome(fact)?;
-            let place = space.beside_mark(self.point(mark), bold_width(&says, FONT_SIZE))?;
+            // Before its mark, a violation would seem to blame the messages there.
+            let only_after = matches!(fact, Fact::Violated { .. });
+            let place =
+                space.beside_mark(self.point(mark), bold_width(&says, FONT_SIZE), only_after)?;
             Some((mark.event, label(&["says", "outcome", class], place, says)))
         }));
         let is_all = matches!(labels, Labels::All(_));
