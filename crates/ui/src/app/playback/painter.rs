@@ -343,7 +343,7 @@ impl Painter {
         for (due, node) in surroundings.retries.iter().zip(nodes) {
             let says = t!(
                 "retry in {time} ms",
-                time = ((due - instant) as u64).next_multiple_of(10)
+                time = ((due - instant.floor()) as u64).next_multiple_of(10)
             );
             set_text(&node, &says);
         }
