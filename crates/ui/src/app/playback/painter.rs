@@ -77,6 +77,18 @@ pub struct Surroundings {
     pub retries: Vec<f64>,
 }
 
+impl Surroundings {
+    /// Returns whether a message at this point is behind a process that it only passes.
+    fn hides(&self, at: Point, flight: &Flight) -> bool {
+        let envelope = &flight.trajectory.envelope;
+        let center = Area { at, w: 1.0, h: 1.0 };
+        let mut processes = (0..).map(ProcessId).zip(&self.taken[..self.processes]);
+        processes.any(|(id, area)| {
+            center.covers(area) > 0.0 && ![envelope.from, envelope.to].contains(&id)
+        })
+    }
+}
+
 /// References to the DOM nodes that change in each frame, and the data to update them.
 #[derive(Default)]
 pub struct Painter {
@@ -232,16 +244,9 @@ impl Painter {
             let covers = |(owner, label): &(usize, Label)| {
                 *owner < index && marker.covers(&label.area) > 0.0
             };
-            let is_passed = |(id, area): (usize, &Area)| {
-                let envelope = &flight.trajectory.envelope;
-                marker.grown(-6.0).covers(area) > 0.0
-                    && ![envelope.from, envelope.to].contains(&ProcessId(id as u16))
-            };
-            let mut processes = surroundings.taken[..surroundings.processes]
-                .iter()
-                .enumerate();
-            let is_behind =
-                !still && label.is_none() && (shown.iter().any(covers) || processes.any(is_passed));
+            let is_behind = !still
+                && label.is_none()
+                && (shown.iter().any(covers) || surroundings.hides(at, flight));
             child.behind.set(&child.node, is_behind);
         });
     }
