@@ -144,13 +144,19 @@ fn in_manual_delivery_only_what_the_user_delivers_arrives() {
     assert_eq!(user.learned().as_deref(), Some("tea"));
 }
 
-#[test]
-fn undo_takes_back_both_switches_of_manual_delivery() {
+/// Plays a run to its end, and then crashes A in its past.
+fn with_two_branches() -> User {
     let mut user = five_acceptors();
     user.propose("P", "tea");
     user.play();
     user.act(Action::Time(TimeAction::Seek(Millis(10))));
     user.crash("A");
+    user
+}
+
+#[test]
+fn undo_takes_back_both_switches_of_manual_delivery() {
+    let mut user = with_two_branches();
     assert!(user.has_notice("began a new branch"));
     let run = user.run().id();
     user.act(Action::Delivery(DeliveryAction::Manual));
@@ -164,11 +170,7 @@ fn undo_takes_back_both_switches_of_manual_delivery() {
 
 #[test]
 fn a_change_of_rules_replays_every_branch() {
-    let mut user = five_acceptors();
-    user.propose("P", "tea");
-    user.play();
-    user.act(Action::Time(TimeAction::Seek(Millis(10))));
-    user.crash("A");
+    let mut user = with_two_branches();
     let old = user.run().branch().opening_command().cloned();
     let rule = AnyMutation::named("own-value-always").unwrap();
     user.edit(ClusterAction::SetMutation(rule, true));

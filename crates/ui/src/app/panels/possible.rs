@@ -59,13 +59,12 @@ pub fn possible(page: &Page, dispatch: &Dispatch) -> Html {
             }
         }
     };
-    let title = t!("Can still be chosen");
     let heading = if run.cluster().chosen().is_some() {
         t!("Possible values")
     } else {
-        title
+        t!("Can still be chosen")
     };
-    html! { <section class="possible" aria-label={title}><h2>{ heading }</h2>{ content }</section> }
+    html! { <section class="possible" aria-label={heading}><h2>{ heading }</h2>{ content }</section> }
 }
 
 fn offer(dispatch: &Dispatch, value: Arc<str>, label: String) -> Html {

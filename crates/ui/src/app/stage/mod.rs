@@ -279,7 +279,7 @@ fn motion(
     let is_still = page.time.mode.is_still() || prefers_reduced_motion();
     let mut flights = scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still);
     if is_still && page.is_sandbox() {
-        rests.keep(run.cluster().now(), &mut flights, page.time.resumes);
+        rests.keep(run.cluster().now(), &mut flights, moment.is_interrupted);
     }
     Motion {
         routes: scene::message::routes(moment, placement, &flights),

@@ -13,6 +13,7 @@ use paxos_scenario::question::matters_to_check;
 
 use crate::base::i18n::{add_sentence, sentences};
 use crate::base::{mark, t};
+use crate::history::Run;
 use crate::protocol::{AnyMutation, Extensions};
 use crate::scenario::{Authoring, Scenario};
 use crate::simulation::Setup;
@@ -86,9 +87,20 @@ impl Page {
     /// Like [`Self::begin`], but `keep` says whether the old run stays even if the user has given no command in it.
     pub(in crate::state) fn begin_keeping_if(
         &mut self,
+        scenario: Scenario,
+        change: Option<Change>,
+        keep: bool,
+    ) -> bool {
+        self.begin_replaying(scenario, change, keep, None)
+    }
+
+    /// Like [`Self::begin_keeping_if`], but the new run replays each branch of the run `replayed`.
+    fn begin_replaying(
+        &mut self,
         mut scenario: Scenario,
         change: Option<Change>,
         keep: bool,
+        replayed: Option<&Run>,
     ) -> bool {
         if change.is_some() {
             scenario.forget_story();
@@ -104,7 +116,7 @@ impl Page {
         // Notes that the user has not written may be untrue of the new run, so they stay with the old run.
         let own_notes = self.own_narration();
         let leaves_notes = change.is_some() && own_notes != self.narration();
-        let is_saved = self.begin_run(scenario, why, keep || leaves_notes);
+        let is_saved = self.begin_run(scenario, why, keep || leaves_notes, replayed);
         if change.is_none() {
             self.switch_drafts(left);
         }
@@ -128,7 +140,13 @@ impl Page {
 
     /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
     /// old run stays in the session.
-    fn begin_run(&mut self, mut scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
+    fn begin_run(
+        &mut self,
+        mut scenario: Scenario,
+        edit: Option<String>,
+        keep: bool,
+        replayed: Option<&Run>,
+    ) -> bool {
         if edit.is_some() && self.run().has_left_manual() {
             make_timed(&mut scenario);
         }
@@ -153,6 +171,9 @@ impl Page {
         if let Err(error) = begun {
             self.refuse(&error);
             return false;
+        }
+        if let Some(run) = replayed.and_then(|old| self.run().with_branches_of(old)) {
+            *self.session.borrow_mut().run_mut() = run;
         }
         self.set_authoring(Authoring {
             narration: narration.filter(|_| !leaves_notes),
@@ -261,19 +282,8 @@ impl Page {
             // names them.
             scenario.settle_unscripted(&|_| false);
         }
-        if !self.begin(scenario, Some(Change { why, because })) {
-            return;
-        }
-        let Some(run) = old.and_then(|old| self.run().with_branches_of(&old)) else {
-            return;
-        };
-        // The change comes after the replayed commands, so Undo takes it back first.
-        if let Some(step) = self.history.undo_stack.last_mut() {
-            step.commands = run.commands().count();
-        }
-        let authoring = self.run().authoring();
-        *self.session.borrow_mut().run_mut() = run;
-        self.set_authoring(authoring);
+        let keep = old.is_some() || !self.run().is_fresh();
+        self.begin_replaying(scenario, Some(Change { why, because }), keep, old.as_ref());
     }
 
     /// Repeats the run with a broken rule or a safe variant switched on or off.
@@ -385,6 +395,7 @@ impl Page {
             scenario,
             (keeps && is_touched).then(|| t!("undo" @ "restart").into()),
             false,
+            None,
         );
         self.show_ballots(shows_ballots);
         if narration.is_some() {
@@ -440,7 +451,7 @@ impl Page {
         let what = Names::new(&scenario.setup, self.run().cluster())
             .command(command)
             .to_string();
-        self.begin_run(scenario, Some(what), keep);
+        self.begin_run(scenario, Some(what), keep, None);
         // Start playback, so that the user sees the result of the proposal.
         self.play_with_notes();
         true

@@ -108,13 +108,13 @@ impl Space {
             OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
         };
         let near = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
-        // Before the mark are the messages that led to it. The label may move down a little to avoid them.
-        let below = (1..4).map(|down| at.y + f64::from(down) * 2.0 * LINE_OFFSET);
-        let before = Vec::from_iter(near.into_iter().chain(below).map(|y| place(-1.0, y)));
         let after = self.best(&near.map(|y| place(1.0, y)), None);
         if after.is_some() || only_after {
             return after;
         }
+        // Before the mark are the messages that led to it. The label may move down a little to avoid them.
+        let below = (1..4).map(|down| at.y + f64::from(down) * 2.0 * LINE_OFFSET);
+        let before = Vec::from_iter(near.into_iter().chain(below).map(|y| place(-1.0, y)));
         self.best(&before, None)
     }
 

@@ -36,6 +36,10 @@ fn size(placement: Placement) -> u8 {
     }
 }
 
+fn is_cut(why: LossReason) -> bool {
+    matches!(why, LossReason::CutWhenSent | LossReason::CutOnTheWay)
+}
+
 impl Scene {
     /// Returns the point of a path nearest to the fraction `share` at which a cross covers no process or text.
     pub fn clear_point(&self, placement: Placement, way: Way, share: f64) -> Option<Point> {
@@ -75,10 +79,11 @@ impl Scene {
             .then_some(())?;
         let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
         let way = Way::between(from, to, 14.0);
-        let crossings = self.walls.iter().filter_map(|wall| wall.crosses(&way));
+        // A loss to a partition is marked on its divider.
+        let walls = if is_cut(why) { &self.walls[..] } else { &[] };
+        let crossings = walls.iter().filter_map(|wall| wall.crosses(&way));
         let share = match (why, crossings.reduce(f64::min)) {
-            // A loss to a partition is marked on its divider.
-            (LossReason::CutWhenSent | LossReason::CutOnTheWay, Some(divider)) => divider,
+            (_, Some(divider)) => divider,
             (LossReason::CutWhenSent, None) => 0.12,
             (LossReason::Chance, _) => 0.5,
             _ => f64::from(envelope.progress(at)) / 1e6,
@@ -107,9 +112,7 @@ impl Scene {
                 return None;
             };
             // The cross marked the cut, and would stand somewhere else without it.
-            if matches!(why, LossReason::CutWhenSent | LossReason::CutOnTheWay)
-                && !cluster.is_cut(envelope.from, envelope.to)
-            {
+            if is_cut(*why) && !cluster.is_cut(envelope.from, envelope.to) {
                 return None;
             }
             let end = || {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::AnyMessage;
 use crate::scenario::About;
-use crate::simulation::{Envelope, Millis, Names};
+use crate::simulation::{Envelope, Names};
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::frame::Frame;
@@ -37,6 +37,8 @@ const CITED_WIDTH_SHARE: f64 = 0.8;
 const CITED_LENGTH: usize = 20;
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
+/// The least fraction of its link that a moving message has traveled.
+const JUST_MOVING: f64 = 1e-6;
 /// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
 /// broadcast, or identical replies to one process.
 pub const CROWD: usize = 60;
@@ -189,8 +191,7 @@ pub(crate) fn lay_out<P: Described>(
         // Resting messages avoid the processes and all existing text.
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
-        let pause = (cluster.now(), moment.is_interrupted);
-        rest(&mut flights, &alike, pause, still, &taken, frame);
+        rest(&mut flights, &alike, moment, still, &taken, frame);
         if is_focused {
             label_beside_links(&mut flights, names, &taken, frame);
         }
@@ -200,10 +201,10 @@ pub(crate) fn lay_out<P: Described>(
 
 /// Finds the resting positions of all messages, or during playback only of the held ones. `alike` has the group of each
 /// message.
-fn rest(
+fn rest<P: Described>(
     flights: &mut [Flight<Style>],
     alike: &[usize],
-    (now, is_interrupted): (Millis, bool),
+    moment: &Moment<P>,
     still: bool,
     taken: &[Area],
     frame: Frame,
@@ -212,13 +213,16 @@ fn rest(
         (still || flight.envelope.held) && !flight.envelope.message.recedes
     };
     // A new message rests well along its link, so that the copies of a broadcast are apart. If playback is only
-    // interrupted, one without copies counts as already moving, and so stays where it is.
+    // interrupted, one without copies stays where it is.
     let share = |envelope: &Envelope<Style>| {
         let is_copy = |other: &&Flight<Style>| {
             (other.envelope.from, other.envelope.since) == (envelope.from, envelope.since)
         };
-        let stays = is_interrupted && flights.iter().filter(is_copy).count() == 1;
-        f64::from(envelope.progress(now).max(stays.into())) / 1e6
+        let share = f64::from(envelope.progress(moment.cluster.now())) / 1e6;
+        if moment.is_interrupted && flights.iter().filter(is_copy).count() == 1 {
+            return share.max(JUST_MOVING);
+        }
+        share
     };
     let all = flights
         .iter()
