@@ -78,7 +78,8 @@ pub fn flights(
         key_ballot: None,
         left_behind: Vec::new(),
         shows_only_cited: false,
-        is_interrupted: false,
+        starts_at_sender: false,
+        labeled: Vec::new(),
         extra_rows: Default::default(),
     };
     let placement = Placement {

@@ -97,7 +97,8 @@ impl<'a> Look<'a> {
             key_ballot: None,
             left_behind: Vec::new(),
             shows_only_cited: false,
-            is_interrupted: false,
+            starts_at_sender: false,
+            labeled: Vec::new(),
             extra_rows: Default::default(),
         };
         Active::lines(&moment, id, process)

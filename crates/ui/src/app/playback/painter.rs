@@ -175,6 +175,20 @@ impl Painter {
         });
     }
 
+    /// Returns the messages that show their labels.
+    pub fn labeled(&self) -> Vec<MessageId> {
+        let mut labeled = Vec::new();
+        self.each_flight(|flight, child| {
+            labeled.extend(
+                child
+                    .labelled
+                    .get()
+                    .then_some(flight.trajectory.envelope.id),
+            );
+        });
+        labeled
+    }
+
     /// Decides which messages show their labels and moves them to their positions at `instant`. That is `None` if
     /// the stage is posed.
     fn label(&self, instant: Option<f64>) {

@@ -125,7 +125,10 @@ pub fn Stage(props: &StageProps) -> Html {
     let cluster = known.as_ref().unwrap_or(run.cluster());
     let mut moment = Moment::new(setup, cluster, frame);
     (moment.viewer, moment.key_ballot) = (seen_as, run.built_in().and_then(|it| it.key_ballot()));
-    moment.is_interrupted = page.time.resumes;
+    moment.starts_at_sender = page.is_sandbox() && !page.shows_notes();
+    if page.time.resumes {
+        moment.labeled = painter.0.labeled();
+    }
     if page.teaching.asked.is_none() {
         moment.left_behind = left_behind(run);
     }
@@ -279,7 +282,7 @@ fn motion(
     let is_still = page.time.mode.is_still() || prefers_reduced_motion();
     let mut flights = scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still);
     if is_still && page.is_sandbox() {
-        rests.keep(run.cluster().now(), &mut flights, moment.is_interrupted);
+        rests.keep(run.cluster().now(), &mut flights, page.time.resumes);
     }
     Motion {
         routes: scene::message::routes(moment, placement, &flights),

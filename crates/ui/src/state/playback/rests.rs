@@ -35,19 +35,19 @@ impl Rests {
             if known.way != flight.way || known.label != flight.label {
                 return None;
             }
-            let mut pose = known.pose;
+            let (mut pose, mut labelled) = (known.pose, known.labelled);
             let passed = time.0.checked_sub(self.time.0)?;
             if passed > 0 {
                 let from = Some((self.time.0 as f64, pose.at));
-                pose.at = if known.labelled {
+                labelled = flight.labelled;
+                pose.at = if labelled {
                     flight.label_at(time.0 as f64, from)
                 } else {
                     flight.at(time.0 as f64, from)
                 };
             }
             let is_soon = passed * SOON <= envelope.arrives.since(envelope.since).0;
-            (passed == 0 || interrupts && is_soon && !envelope.held)
-                .then_some((pose, known.labelled))
+            (passed == 0 || interrupts && is_soon && !envelope.held).then_some((pose, labelled))
         };
         if let Some(rests) = flights.iter().map(known).collect::<Option<Vec<_>>>() {
             for (flight, rest) in flights.iter_mut().zip(rests) {
@@ -56,6 +56,7 @@ impl Rests {
             if time == self.time {
                 return;
             }
+            hide_covering_labels(flights);
         }
         self.earlier.extend(self.flights.iter().map(|flight| Rest {
             time: self.time,
@@ -79,5 +80,19 @@ impl Rests {
     fn find(&self, time: Millis, id: MessageId) -> Option<&Flight<Style>> {
         let index = self.flights.binary_search_by_key(&id, |it| it.envelope.id);
         (self.time == time).then_some(&self.flights[index.ok()?])
+    }
+}
+
+/// Turns each label that covers another message into a marker.
+fn hide_covering_labels(flights: &mut [Flight<Style>]) {
+    let area = |flight: &Flight<Style>| flight.label_area(flight.pose.at);
+    for index in 0..flights.len() {
+        let own = area(&flights[index]);
+        let covered = flights
+            .iter()
+            .filter(|other| own.covers(&area(other)) > 0.0);
+        // A label also covers itself.
+        let is_clear = covered.count() == 1;
+        flights[index].labelled &= is_clear;
     }
 }

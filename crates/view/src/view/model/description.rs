@@ -40,8 +40,10 @@ pub struct Moment<'a, P: Protocol> {
     pub left_behind: Vec<MessageId>,
     /// Whether a pause shows only the messages that the caption cites, with their whole labels.
     pub shows_only_cited: bool,
-    /// Whether playback is only held while the user picks an action, so that messages should stay where they are.
-    pub is_interrupted: bool,
+    /// Whether a new message rests at its sender, as in playback. Otherwise it rests well along its link.
+    pub starts_at_sender: bool,
+    /// The messages that had labels when playback was interrupted. They go on standing for their copies.
+    pub labeled: Vec<MessageId>,
 }
 
 impl<'a, P: Described> Moment<'a, P> {
@@ -55,7 +57,8 @@ impl<'a, P: Described> Moment<'a, P> {
             key_ballot: None,
             left_behind: Vec::new(),
             shows_only_cited: false,
-            is_interrupted: false,
+            starts_at_sender: false,
+            labeled: Vec::new(),
             extra_rows: frame.extra_rows(),
         }
     }

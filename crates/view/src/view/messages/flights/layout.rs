@@ -212,39 +212,38 @@ fn rest<P: Described>(
     let rests = |flight: &Flight<Style>| {
         (still || flight.envelope.held) && !flight.envelope.message.recedes
     };
-    // A new message rests well along its link, so that the copies of a broadcast are apart. If playback is only
-    // interrupted, one without copies stays where it is.
-    let share = |envelope: &Envelope<Style>| {
-        let is_copy = |other: &&Flight<Style>| {
-            (other.envelope.from, other.envelope.since) == (envelope.from, envelope.since)
-        };
-        let share = f64::from(envelope.progress(moment.cluster.now())) / 1e6;
-        if moment.is_interrupted && flights.iter().filter(is_copy).count() == 1 {
-            return share.max(JUST_MOVING);
-        }
-        share
+    let had_label = |flight: &Flight<Style>| moment.labeled.contains(&flight.envelope.id);
+    let least_share = if moment.starts_at_sender {
+        JUST_MOVING
+    } else {
+        0.0
     };
-    let all = flights
-        .iter()
-        .zip(alike)
-        .filter(|(flight, _)| rests(flight));
-    let resting = all.map(|(flight, &alike)| Resting {
-        way: flight.way,
-        half: if flight.envelope.message.is_quiet {
-            (SIGN, SIGN)
-        } else {
-            flight.half
-        },
-        alike,
-        held: flight.envelope.held,
-        share: share(&flight.envelope),
-    });
-    let resting: Vec<Resting> = resting.collect();
+    let mut resting = Vec::new();
+    for (index, &alike) in alike.iter().enumerate() {
+        let flight = &flights[index];
+        if !rests(flight) {
+            continue;
+        }
+        let stands_for_it =
+            |other: &Flight<Style>| other.group() == flight.group() && had_label(other);
+        let is_marker = flight.envelope.message.is_quiet
+            || !had_label(flight) && flights.iter().any(stands_for_it);
+        let share = f64::from(flight.envelope.progress(moment.cluster.now())) / 1e6;
+        resting.push(Resting {
+            way: flight.way,
+            half: if is_marker { (SIGN, SIGN) } else { flight.half },
+            // A marker has a group of its own, so that it does not count as its group's label.
+            alike: if is_marker { usize::MAX } else { alike },
+            held: flight.envelope.held,
+            share: share.max(least_share),
+        });
+        flights[index].labelled = !is_marker;
+    }
     let poses = poses(&resting, taken, (frame.width, frame.height));
     let flights = flights.iter_mut().filter(|flight| rests(flight));
     for (flight, pose) in flights.zip(poses) {
         flight.pose = pose;
-        flight.labelled = pose.below == 0 && !flight.envelope.message.is_quiet;
+        flight.labelled &= pose.below == 0;
     }
 }
 
