@@ -277,6 +277,8 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
             )
         })
     });
+    // Moving a label onto the stage would press it against the member beside it.
+    let beside = beside.filter(move |&(x, _)| half + RING <= x && x <= width - half - RING);
     let near = shifted(&NEAR_SHIFTS).chain(beside);
     near.chain(shifted(&[1.6, -1.6, 2.6, -2.6]))
         .map(move |(x, y)| Point {
