@@ -99,6 +99,8 @@ pub struct Panels {
     pub(super) lesson_tab: Option<Tab>,
     /// How often the model checker has been asked to start since a tab was last picked.
     pub check_requests: u32,
+    /// Whether the user has asked for a failing run, so that a counterexample plays at once in the sandbox.
+    pub seeks_failure: bool,
     pub(super) turn: Option<Turn>,
 }
 
@@ -115,6 +117,8 @@ pub struct SandboxState {
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
     /// The run into which random faults are being injected.
     pub(super) chaos: Option<RunId>,
+    /// The number of the last user action that showed the tip about branches.
+    pub(super) branch_tip: Option<u32>,
 }
 
 /// The user's position among the notes of a lesson or narration.

@@ -65,7 +65,7 @@ pub use lessons::teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching}
 pub use notices::{Notice, Offer};
 pub use page::{CalmRevision, Page, Playback, SideBySide};
 pub use playback::clock::Clock;
-pub use playback::forecast::{Forecast, Mark, violation};
+pub use playback::forecast::{Forecast, Mark, ShownMark, violation};
 pub use playback::log_room;
 pub use playback::reading_pause::ReadingPause;
 pub use playback::rests::Rests;

@@ -276,7 +276,7 @@ impl Page {
     }
 
     pub(super) fn set_tab(&mut self, tab: Option<Tab>) {
-        self.panels.check_requests = 0;
+        (self.panels.check_requests, self.panels.seeks_failure) = (0, false);
         if self.is_lesson_screen() {
             self.panels.lesson_tab = tab;
         } else {

@@ -40,7 +40,8 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
     assert!(result.contains(&expected), "{context}: {result}");
 }
 
-/// Clicks the experiment's button, and checks that the result comes within ten seconds and that playback goes on.
+/// Clicks the experiment's button, and checks that the result comes within ten seconds and that only a stale read stops
+/// playback.
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
     let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);
@@ -53,7 +54,8 @@ fn try_out(user: &mut User, experiment: Experiment, context: &str) {
         }
     }
     assert_result_is_true(user, experiment, &context);
-    assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
+    let is_stale = experiment == Experiment::StaleRead;
+    assert_eq!(user.page.time.mode == Mode::Paused, is_stale, "{context}");
     play_for(user, 4_000);
     let events = user.events().split_off(before);
     let sees = |words: &str| events.iter().any(|row| row.contains(words));
@@ -62,7 +64,6 @@ fn try_out(user: &mut User, experiment: Experiment, context: &str) {
         .cluster()
         .invariants()
         .find_map(|(its, failure)| failure.map(|_| its));
-    let is_stale = experiment == Experiment::StaleRead;
     assert_eq!(
         violated,
         is_stale.then_some(Invariant::FreshReads),

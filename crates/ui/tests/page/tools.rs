@@ -256,6 +256,34 @@ fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
     user.edit(ClusterAction::FindFailure);
     assert_eq!(user.page.tab(), Some(Tab::Check));
     assert!(user.run().is_fresh());
+
+    let (own, title) = (user.run().id(), user.page.scenario().title.clone());
+    let found = paxos_scenario::scenario::built_in("amnesia").unwrap();
+    user.act(Action::Open(OpenAction::Counterexample(found.into())));
+    assert_eq!((user.page.tab(), user.page.time.mode), (None, Mode::Paused));
+    assert!(user.page.is_sandbox() && !user.page.shows_notes());
+    assert_eq!(user.page.scenario().title, title);
+    let failure = user
+        .run()
+        .cluster()
+        .failure(Invariant::Agreement)
+        .map(|it| it.at);
+    assert_eq!(failure, Some(user.run().cluster().now()));
+    user.undo();
+    assert_eq!(user.run().id(), own);
+}
+
+#[test]
+fn only_the_first_rewind_says_how_to_open_a_branch() {
+    let mut user = duel();
+    user.play();
+    for time in [30, 20] {
+        user.act(Action::Time(TimeAction::Seek(Millis(time))));
+        assert!(user.has_notice("a new branch begins"));
+    }
+    user.play();
+    user.act(Action::Time(TimeAction::Seek(Millis(10))));
+    assert!(!user.has_notice("a new branch begins"));
 }
 
 #[test]
@@ -308,4 +336,24 @@ fn faults_move_no_resting_message() {
     user.act(Action::Time(TimeAction::RunTo(Millis(70))));
     resting(&user, &mut rests);
     assert_eq!(rests.position(dropped_at, dropped), Some(at));
+}
+
+#[test]
+fn an_interruption_keeps_the_labels_that_playback_showed() {
+    let mut user = duel();
+    user.act(Action::Time(TimeAction::Play));
+    user.act(Action::Time(TimeAction::RunTo(Millis(20))));
+    let (run, layout) = (user.run(), user.page.layout(Frame::new(390.0, 480.0)));
+    let mut moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+    let placement = layout.placement(&[]);
+    let scene = Stage::default().scene(&moment, placement, Focus::default());
+    let all = scene.flights(&moment, placement, 100, true);
+    assert_eq!(all.len(), 6);
+    for shown in &all {
+        moment.labeled = vec![shown.envelope.id];
+        let mut flights = scene.flights(&moment, placement, 100, true);
+        flights.retain(|it| it.labelled && it.envelope.from == shown.envelope.from);
+        let labeled = Vec::from_iter(flights.iter().map(|it| it.envelope.id));
+        assert_eq!(labeled, moment.labeled);
+    }
 }

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::browser::focus::focus_next_button;
+use crate::app::browser::focus::{focus_next_button, focus_soon};
 use paxos_scenario::question::{Extension, outline};
 
 use crate::app::browser::dom::{reveal, scroll_to_top};
@@ -57,6 +57,7 @@ pub fn Check(props: &PageProps) -> Html {
             begin.emit(wider);
         })
     };
+    use_pursuit(props, &search, &wider);
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*search {
@@ -106,6 +107,25 @@ fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
         focus_next_button();
         scroll_to_top(&[".side", ".middle"]);
     })
+}
+
+/// If the user has asked for a failing run, shows the one that a search has found, or tries more ballots.
+#[hook]
+fn use_pursuit(props: &PageProps, search: &Status, wider: &Callback<u32>) {
+    let outcome = match search {
+        Status::Ended(outcome) if props.page.panels.seeks_failure => Some(outcome.clone()),
+        _ => None,
+    };
+    let (dispatch, wider) = (props.dispatch.clone(), wider.clone());
+    use_effect_with(search.name(), move |_| {
+        let Some(outcome) = outcome else { return };
+        if let Some(found) = outcome.failing_run() {
+            dispatch.dispatch(Action::Open(OpenAction::Counterexample(found)));
+            focus_soon(".conflict button, .controls .primary");
+        } else if let Some(more) = outcome.more_ballots() {
+            wider.emit(more);
+        }
+    });
 }
 
 /// Returns a reference for the result's element, and scrolls that into view when a search ends.

@@ -27,13 +27,18 @@ pub fn prompt(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that separates the picked processes from the rest.
+/// Draws the button that separates the picked processes from the rest. Until one is picked, it heals any cut.
 fn split_button(page: &Page, dispatch: &Dispatch) -> Html {
     let run = &*page.run();
     let ids = run.cluster().processes().map(|(id, _)| id);
     let (there, here): (Vec<_>, Vec<_>) = ids.partition(|id| page.stage.picked.contains(id));
     let off =
         (here.is_empty() || there.is_empty()).then_some(t!("pick the processes on one side first"));
+    let heal = Command::Heal { link: None };
+    if there.is_empty() && run.cluster().check(&heal).is_ok() {
+        let onclick = press(dispatch, Action::Cluster(ClusterAction::Do(heal)));
+        return plain_button(t!("Heal").into(), onclick.reform(focusing_stage));
+    }
     let groups = vec![here, there];
     let split = Action::Cluster(ClusterAction::Do(Command::Partition { groups }));
     let onclick = press_unless(dispatch, split, off).reform(|event: MouseEvent| {

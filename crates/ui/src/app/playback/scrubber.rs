@@ -10,7 +10,7 @@ use crate::simulation::Millis;
 use crate::view::geometry::{px, within};
 
 use super::painter::Painter;
-use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, TimeAction};
+use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, ShownMark, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 use crate::app::widgets::calm::throttled;
 
@@ -18,6 +18,8 @@ use crate::app::widgets::calm::throttled;
 const MAX_MARKS_ACROSS: u64 = 18;
 /// The same on a phone, whose sandbox has a short slider.
 const MAX_MARKS_ON_PHONE: u64 = 7;
+/// The room that a mark needs, in pixels.
+const MARK_WIDTH: f64 = 15.0;
 /// The slider snaps to a mark from this fraction of its length away.
 const SNAPS_ACROSS: u64 = 80;
 /// The width of the slider's thumb in pixels, as in `transport.css`.
@@ -52,10 +54,11 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let marks = Vec::from_iter(marks.copied());
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
     let row = |class, most: u64| {
-        let marks = Mark::spaced(&marks, (end.0 - start) / most).into_iter();
+        let gap = (end.0 - start) / most;
+        let marks = Mark::spaced(&marks, gap).into_iter();
         // A mark that has stepped aside may be beyond the end.
-        let marks = marks.filter(|&(_, at, _)| at <= end);
-        html! { <g {class}>{ for marks.map(|(mark, at, count)| sign(mark, x(at), count)) }</g> }
+        let marks = marks.filter(|shown| shown.place <= end.0);
+        html! { <g {class}>{ for marks.map(|shown| sign(shown, x(shown.at), gap)) }</g> }
     };
     let seek = move |time: u64| {
         // Just before a mark, the slider seems to be on it, but its event has not happened yet.
@@ -100,16 +103,19 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     }
 }
 
-/// Draws a mark that stands for `count` moments. Only faults are counted, because the user may have caused them.
-fn sign(mark: Mark, x: String, count: usize) -> Html {
-    let (class, sign) = match mark {
+/// Draws a mark at `x`. It steps aside by as many pixels as on the shortest slider, where `gap` is its width.
+fn sign(shown: ShownMark, x: String, gap: u64) -> Html {
+    let (class, sign) = match shown.mark {
         Mark::Note => ("step", "•"),
+        // The user may have caused these faults, and looks for more than one.
+        Mark::Fault if shown.is_several => ("fault", "××"),
         Mark::Fault => ("fault", "×"),
         Mark::Repair => ("repair", "✓"),
         Mark::Choice => ("choice", "◆"),
         Mark::Conflict => ("clash", "◆"),
     };
-    html! { <text {class} {x} y="10">{ sign }if mark == Mark::Fault && count > 1 { <tspan>{ count }</tspan> }</text> }
+    let dx = MARK_WIDTH * (shown.place as f64 - shown.at.0 as f64) / gap.max(1) as f64;
+    html! { <text {class} {x} dx={px(dx)} y="10">{ sign }</text> }
 }
 
 /// Returns the step between events that an arrow key stands for.

@@ -15,6 +15,8 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
 use crate::view::letters::columns;
 
+/// The most faults that have a label at once. More would hide the cluster.
+const MAX_FAULTS: usize = 3;
 /// The gap between a process and its label, in pixels.
 const ABOVE: f64 = 20.0;
 /// The approximate width of a character.
@@ -59,7 +61,7 @@ pub fn plans(
     let look = Look::new(setup, cluster).shortened(frame.shown());
     let is_manual = cluster.is_in_hand();
     let labels_network = !is_manual && page.lesson().is_none();
-    let mut known = Vec::new();
+    let mut known: Vec<(_, _, bool)> = Vec::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
         let process = command.process();
@@ -74,6 +76,10 @@ pub fn plans(
         let is_proposal = !is_manual && matches!(command, Command::Propose { .. });
         let kind = (process, beside, is_proposal);
         if known.contains(&kind) || process.is_some_and(|id| !page.draft(id).is_empty()) {
+            continue;
+        }
+        let faults = known.iter().filter(|(.., is_proposal)| !is_proposal);
+        if !is_manual && !is_proposal && faults.count() == MAX_FAULTS {
             continue;
         }
         known.push(kind);

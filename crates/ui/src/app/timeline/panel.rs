@@ -86,12 +86,12 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 { branches::runs(&session, dispatch) }
                 { branches::compare(&session, dispatch) }
             </div>
-            { branches::buttons(run, dispatch) }
             if view.is_diagram() {
                 { chart(&playback, view) }
             } else {
                 <Timed {playback} ..props.clone() />
             }
+            { branches::buttons(run, dispatch) }
         </section>
     }
 }

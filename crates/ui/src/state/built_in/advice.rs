@@ -7,7 +7,7 @@ use crate::base::{ProcessId, t};
 use crate::history::Run;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::state::{
-    Action, Advice, ClusterAction, Editing, Mark, Page, Runs, Tab, TimeAction, ViewAction,
+    Action, Advice, ClusterAction, Editing, Page, Runs, Tab, TimeAction, ViewAction,
 };
 use crate::view::log_status::stranded;
 use crate::view::turning_points::proposers_with_quorum;
@@ -66,9 +66,7 @@ impl Page {
         if self.shows_notes() {
             return None;
         }
-        let forecast = self.forecast();
-        let mut marks = forecast.marks.iter();
-        if let Some(&(_, at)) = marks.find(|&&(mark, _)| mark == Mark::Conflict) {
+        if let Some(at) = self.forecast().failure() {
             let skip = Action::Time(TimeAction::RunTo(at));
             return Some((t!("Skip to the failure").into(), skip));
         }

@@ -93,9 +93,10 @@ impl Runs for Page {
         invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
     }
 
-    /// The violation of another invariant is only a step on the way to two chosen values.
+    /// The violation of another invariant is only a step on the way to two chosen values or a stale read.
     fn has_stopping_violation(run: &Run) -> bool {
-        run.cluster().failure(Invariant::Agreement).is_some()
+        let has_failed = |invariant| run.cluster().failure(invariant).is_some();
+        has_failed(Invariant::Agreement) || has_failed(Invariant::FreshReads)
     }
 
     fn decided(&self) -> [Option<String>; 2] {

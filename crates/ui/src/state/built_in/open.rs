@@ -256,6 +256,9 @@ impl Page {
                 self.set_authoring(*authoring);
                 self.report_ignored_parts();
             }
+            OpenAction::Counterexample(scenario) if self.panels.seeks_failure => {
+                self.show_failure(&scenario)
+            }
             OpenAction::Counterexample(scenario) => {
                 let old = self.session.borrow().number();
                 self.begin_counterexample(&scenario);
@@ -302,6 +305,22 @@ impl Page {
         let run = self.run().id();
         self.tools.checked = Some((run, checked));
         run
+    }
+
+    /// Shows the moment at which a counterexample fails, as a run of the user's cluster.
+    fn show_failure(&mut self, counterexample: &Scenario) {
+        let mut scenario = counterexample.clone();
+        scenario.notes.clear();
+        scenario.title = self.scenario().title.clone();
+        self.begin_counterexample(&scenario);
+        self.set_tab(None);
+        let failure = self.forecast().failure();
+        self.reduce_time(failure.map_or(TimeAction::Play, TimeAction::RunTo));
+        let why = t!("The bug needs other faults, so this is a new run.");
+        self.notify(sentences([
+            why.into(),
+            t!("Undo brings back the old one.").into(),
+        ]));
     }
 
     /// Records that the shown run is a counterexample to the run with this number, if there is one.

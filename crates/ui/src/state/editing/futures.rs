@@ -101,11 +101,9 @@ impl Page {
         }
         let found = self.run().built_in().and_then(continued_to_failure);
         let Some(found) = found else {
-            let why = t!(
-                "Continuing your run does not show the bug, so the model checker looks for another run."
-            );
-            self.notify(why.into());
-            return self.start_check();
+            self.start_check();
+            self.panels.seeks_failure = true;
+            return;
         };
         let given = self.run().commands().count();
         let mut notice = String::from(t!("The run goes on until the bug shows."));

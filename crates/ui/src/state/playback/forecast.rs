@@ -55,37 +55,56 @@ impl Mark {
         Self::Note,
     ];
 
-    /// Merges the marks of one kind that would overlap, and returns each with its position and the number of marks that
-    /// it stands for. A mark steps aside for a more important one, and is left out if there is no room beside that.
-    /// Notes' dots are small enough to overlap each other, and never move.
-    pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<(Self, Millis, usize)> {
-        let mut shown: Vec<(Self, Millis, usize)> = Vec::new();
+    /// Merges the marks of one kind that would overlap on the shortest slider, on which a mark is `gap` wide. A mark
+    /// steps aside for a more important one, and is left out if there is no room beside that. Notes' dots are small
+    /// enough to overlap each other, and never move.
+    pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<ShownMark> {
+        let mut shown: Vec<ShownMark> = Vec::new();
         for mark in Self::BY_IMPORTANCE {
-            for &(_, Millis(mut at)) in marks.iter().filter(|(kind, _)| *kind == mark) {
-                let near = |at: u64| {
-                    shown.iter().position(|&(kind, Millis(other), _)| {
-                        kind != Self::Note && other.abs_diff(at) < gap
-                    })
+            for &(_, at) in marks.iter().filter(|(kind, _)| *kind == mark) {
+                let near = |place: u64| {
+                    let is_near = |other: &ShownMark| {
+                        other.mark != Self::Note && other.place.abs_diff(place) < gap
+                    };
+                    shown.iter().position(is_near)
                 };
-                if let Some((kind, Millis(other), _)) = near(at).map(|index| shown[index])
-                    && kind != mark
+                let mut place = at.0;
+                if let Some(other) = near(place).map(|index| shown[index])
+                    && other.mark != mark
                     && mark != Self::Note
                 {
-                    at = if at < other {
-                        other.saturating_sub(gap)
+                    place = if place < other.place {
+                        other.place.saturating_sub(gap)
                     } else {
-                        other + gap
+                        other.place + gap
                     };
                 }
-                match near(at).map(|index| &mut shown[index]) {
-                    Some((kind, _, count)) if *kind == mark => *count += 1,
-                    Some(_) => {}
-                    None => shown.push((mark, Millis(at), 1)),
+                match near(place).map(|index| &mut shown[index]) {
+                    Some(other) => other.is_several |= other.mark == mark,
+                    None => shown.push(ShownMark {
+                        mark,
+                        at,
+                        place,
+                        is_several: false,
+                    }),
                 }
             }
         }
         shown
     }
+}
+
+/// A mark on the slider.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ShownMark {
+    /// Its kind.
+    pub mark: Mark,
+    /// The time of its event.
+    pub at: Millis,
+    /// Its position on the shortest slider, in milliseconds.
+    pub place: u64,
+    /// Whether it also stands for later events of its kind.
+    pub is_several: bool,
 }
 
 /// A period in which the same values can be chosen. It lasts until the next one.
@@ -169,6 +188,15 @@ impl ForecastCache {
 }
 
 impl Forecast {
+    /// Returns when a second value is chosen or a read is stale, if that happens.
+    pub fn failure(&self) -> Option<Millis> {
+        let &(_, at) = self
+            .marks
+            .iter()
+            .find(|(mark, _)| *mark == Mark::Conflict)?;
+        Some(at)
+    }
+
     /// Computes the forecast by simulating a copy of the shown branch to its end.
     fn of(run: &Run, includes_manual: bool) -> Self {
         let mut ahead = run.clone();
@@ -323,17 +351,22 @@ mod tests {
             (Fault, 70),
         ];
         let spaced = [
-            (Fault, 0, 2),
-            (Fault, 10, 1),
-            (Fault, 70, 1),
-            (Choice, 30, 1),
-            (Repair, 60, 1),
-            (Note, 40, 1),
-            (Note, 41, 1),
+            (Fault, 0, 0, true),
+            (Fault, 10, 10, false),
+            (Fault, 70, 70, false),
+            (Choice, 30, 30, false),
+            (Repair, 68, 60, false),
+            (Note, 40, 40, false),
+            (Note, 41, 41, false),
         ];
         assert_eq!(
             Mark::spaced(&marks.map(|(mark, at)| (mark, Millis(at))), 10),
-            spaced.map(|(mark, at, count)| (mark, Millis(at), count))
+            spaced.map(|(mark, at, place, is_several)| ShownMark {
+                mark,
+                at: Millis(at),
+                place,
+                is_several
+            })
         );
     }
 }

@@ -100,7 +100,10 @@ impl Page {
             }),
             TimeAction::Restart => self.restart(),
             TimeAction::SetSpeed(speed) => self.time.speed = speed,
-            TimeAction::Seek(time) => self.seek_with(|run| run.seek(time)),
+            TimeAction::Seek(time) => {
+                self.seek_with(|run| run.seek(time));
+                self.mention_branches();
+            }
             TimeAction::SeekEvent(index) => self.seek_with(|run| run.seek_event(index)),
             TimeAction::RunTo(time) => {
                 let before = length(&self.run());
@@ -122,6 +125,22 @@ impl Page {
                 self.notify_if_long(before);
                 self.is_full();
             }
+        }
+    }
+
+    /// Says how to open a branch, for as long as the user's first rewind of their own run lasts.
+    fn mention_branches(&mut self) {
+        let can_branch = {
+            let run = &*self.run();
+            run.is_touched() && run.branches().len() == 1 && run.cursor().steps < run.end().steps
+        };
+        let is_first = self
+            .sandbox
+            .branch_tip
+            .is_none_or(|action| action + 1 == self.user_actions);
+        if can_branch && is_first && self.explains_play() {
+            self.sandbox.branch_tip = Some(self.user_actions);
+            self.notify(t!("Break something here, and a new branch begins.").into());
         }
     }
 
@@ -207,8 +226,8 @@ impl Page {
         self.is_sandbox() && self.embed.is_none()
     }
 
-    /// Returns whether two values are chosen in the sandbox, or a program has failed. Playback stops when that happens,
-    /// unless it is heading for a note.
+    /// Returns whether two values are chosen in the sandbox, a read is stale, or a program has failed. Playback stops
+    /// when that happens, unless it is heading for a note.
     fn has_conflict(&self, run: &Run) -> bool {
         self.explains_play() && self.notes.next_stop.is_none() && Self::has_stopping_violation(run)
     }

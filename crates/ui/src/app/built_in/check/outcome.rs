@@ -75,7 +75,7 @@ struct About {
     /// The number of slots, if the protocol has a replicated log.
     slots: Option<f64>,
     /// The number of ballots that a broken rule needs to cause a violation, if the check tried fewer than that.
-    takes_more_ballots: Option<f64>,
+    takes_more_ballots: Option<u32>,
     /// The bounds and the model, in words.
     scope: String,
     /// The names of the broken rules.
@@ -154,6 +154,20 @@ impl Outcome {
         Some(format!(
             "Not safe: the run on the stage violates {name}, and this check did not cover that run."
         ))
+    }
+
+    /// Returns the counterexample, if it violates a safety property.
+    pub(super) fn failing_run(&self) -> Option<Rc<Scenario>> {
+        if self.verdict != "violated" || self.property == "decides" {
+            return None;
+        }
+        self.counterexample.clone().map(Rc::new)
+    }
+
+    /// Returns how many ballots might find something, if the check found nothing with fewer.
+    pub(super) fn more_ballots(&self) -> Option<u32> {
+        // After a violation, more ballots would tell nothing new.
+        (self.verdict == "holds").then_some(self.about.takes_more_ballots?)
     }
 
     /// Describes what was proved, if the property holds.
@@ -378,15 +392,14 @@ fn play_counterexample(outcome: &Outcome, play: &Callback<OpenAction>) -> Option
 
 /// Offers to check again if nothing was found, but more ballots might find something.
 fn check_wider(outcome: &Outcome, wider: &Callback<u32>) -> Option<Html> {
-    // After a violation, more ballots would tell nothing new.
-    let more = (outcome.verdict == "holds").then_some(outcome.about.takes_more_ballots?)?;
-    let onclick = wider.reform(move |_: MouseEvent| more as u32);
+    let more = outcome.more_ballots()?;
+    let onclick = wider.reform(move |_: MouseEvent| more);
     Some(html! {
         <>
             if outcome.vacuous.is_none() {
-                <p>{ format!("The broken rule needs {} ballots to cause a violation.", with_separators(more)) }</p>
+                <p>{ format!("The broken rule needs {more} ballots to cause a violation.") }</p>
             }
-            <button type="button" {onclick}>{ format!("Check {} ballots", with_separators(more)) }</button>
+            <button type="button" {onclick}>{ format!("Check {more} ballots") }</button>
         </>
     })
 }

@@ -35,11 +35,13 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         offer(t!("Go to the cause"), Some("primary"), vec![seek])
     });
     let bugs = run.scenario().setup.rules().into_iter();
-    let fixes: Vec<_> = bugs
+    let mut fixes: Vec<_> = bugs
         .filter(|rule| !rule.is_variant())
         .map(|rule| Action::Cluster(ClusterAction::SetMutation(rule, false)))
         .collect();
-    let fix = match fixes.len() {
+    let count = fixes.len();
+    fixes.push(Action::Time(TimeAction::Play));
+    let fix = match count {
         // The bugs are part of a challenge's rules.
         _ if page.challenge.is_some() => None,
         0 => None,

@@ -101,7 +101,9 @@ fn featured(page: &Page, setup: &Setup, dispatch: &Dispatch) -> Html {
     let hint = if possible.is_empty() {
         t!("This protocol has no bugs to switch on.")
     } else {
-        t!("Switch on a bug, and the run starts over with it and your faults.")
+        t!(
+            "Correct Paxos never chooses two values. Switch on a bug, and your run starts over with it."
+        )
     };
     html! {
         <div class="featured">

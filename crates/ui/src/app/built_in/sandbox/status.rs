@@ -163,9 +163,7 @@ fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
     match page.prepared().len() {
         0 => None,
         1 => Some(t!("Add or drag processes, and break things as it plays.")),
-        _ => Some(t!(
-            "Enter in a field does that too; Propose starts just one."
-        )),
+        _ => Some(t!("Or press Propose to start just one of them.")),
     }
 }
 
