@@ -125,7 +125,7 @@ pub(super) fn nearest_first<'a>(word: &str, known: &[&'a str]) -> Vec<&'a str> {
     nearest.sort_by_cached_key(|name| {
         let edits = strsim::osa_distance(&typed, name);
         let is_far = !name.contains(&typed) && edits > typed.len() / 3;
-        (is_far, edits)
+        (u64::from(is_far), edits as u64)
     });
     nearest
 }

@@ -43,11 +43,13 @@ pub(super) struct Outcome {
     /// The name of the limit that ended an incomplete search.
     limit: Option<String>,
     /// The steps of the counterexample.
-    trace: Vec<Step>,
+    #[serde(skip)]
+    trace: Vec<String>,
     /// The length of the counterexample.
     steps: Option<f64>,
     /// A shortest path to a terminal state in which nothing is chosen, if there is one.
-    stuck: Option<Vec<Step>>,
+    #[serde(skip)]
+    stuck: Option<Vec<String>>,
     /// For a livelock, the number of steps in its cycle.
     cycle: Option<f64>,
     /// The times at which that cycle starts and ends in the counterexample.
@@ -82,12 +84,11 @@ struct About {
     broken: Vec<String>,
 }
 
-/// A step as a sentence. The check of two dueling proposers reports plain strings.
-#[derive(Deserialize, PartialEq)]
-#[serde(untagged)]
-enum Step {
-    Plain(String),
-    Described { says: String },
+/// Reads a list of steps as sentences. The check of two dueling proposers reports plain strings.
+fn read_steps(steps: JsValue) -> Option<Vec<String>> {
+    let steps: js_sys::Array = steps.dyn_into().ok()?;
+    let sentence = |step: JsValue| step.as_string().or_else(|| text(&step, "says"));
+    steps.iter().map(sentence).collect()
 }
 
 impl Outcome {
@@ -102,6 +103,8 @@ impl Outcome {
             cycle_times: round.map(|(start, end)| (Millis(start), Millis(end))),
             setup: checked.setup.clone(),
             hazards: hazards(checked),
+            trace: read_steps(get(&result, "trace")).unwrap_or_default(),
+            stuck: read_steps(get(&result, "stuck")),
             ..from_value(result)?
         })
     }
@@ -404,14 +407,14 @@ fn check_wider(outcome: &Outcome, wider: &Callback<u32>) -> Option<Html> {
     })
 }
 
-fn steps(steps: &[Step]) -> Html {
+fn steps(steps: &[String]) -> Html {
     if steps.is_empty() {
         return Html::default();
     }
     html! {
         <details>
             <summary>{ format!("All {} steps", steps.len()) }</summary>
-            <ol>{ for steps.iter().map(|(Step::Plain(says) | Step::Described { says })| html! { <li>{ says }</li> }) }</ol>
+            <ol>{ for steps.iter().map(|says| html! { <li>{ says }</li> }) }</ol>
         </details>
     }
 }
