@@ -2,11 +2,12 @@
 
 use paxos_scenario::scenario::Place;
 use paxos_sim::protocol::{Invariant, Mutation};
-use paxos_sim::simulation::{Command, Millis, Roles, Selector};
+use paxos_sim::simulation::{Command, Millis, Names, Roles, Selector};
 use paxos_ui::state::{
     Action, ClusterAction, Mode, OpenAction, Rests, Screen, ScreenAction, StageItem, Tab,
     TimeAction, Tool, ViewAction,
 };
+use paxos_view::view::conflict::conflict;
 use paxos_view::view::description::Moment;
 use paxos_view::view::frame::Frame;
 use paxos_view::view::scene::{Focus, Stage};
@@ -269,6 +270,20 @@ fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
         .failure(Invariant::Agreement)
         .map(|it| it.at);
     assert_eq!(failure, Some(user.run().cluster().now()));
+    let cause = {
+        let run = user.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        conflict(&run, &names).unwrap().cause.unwrap()
+    };
+    user.act(Action::Time(TimeAction::SeekEvent(cause.event)));
+    {
+        let run = user.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        assert_eq!(
+            user.page.caption(&run, &names).unwrap().sentence,
+            cause.sentence
+        );
+    }
     user.undo();
     assert_eq!(user.run().id(), own);
 }

@@ -43,7 +43,7 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// Returns labels for the next commands of each process and of the network, and for each sender's next dropped message,
+/// Returns labels for the next commands of each process and of the network, and for the next dropped message,
 /// if it fits without covering a process or an area in `written`. A lesson has no labels, because its captions
 /// say what comes next.
 pub fn plans(
@@ -74,7 +74,7 @@ pub fn plans(
         // to replace the script's.
         let beside = process.or(sender_of_dropped(command));
         let is_proposal = !is_manual && matches!(command, Command::Propose { .. });
-        let kind = (process, beside, is_proposal);
+        let kind = (process, beside.is_some(), is_proposal);
         if known.contains(&kind) || process.is_some_and(|id| !page.draft(id).is_empty()) {
             continue;
         }

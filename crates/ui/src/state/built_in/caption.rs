@@ -6,6 +6,7 @@ use crate::history::{LineId, Run};
 use crate::scenario::reading;
 use crate::simulation::{Millis, Names, Phrase};
 use crate::state::{Lessons, Page, ReadingPause};
+use crate::view::conflict::conflict;
 use crate::view::turning_points::TurningPoint;
 
 /// Above this playback speed, the user wants to get ahead rather than to read.
@@ -56,6 +57,12 @@ impl Page {
         let step = self.step_sentence();
         let is_step = step.is_some();
         if let Some(step) = step {
+            if let Some(cause) = self.blame_for_step(run, names) {
+                return Some(Caption {
+                    is_violation: true,
+                    ..plain(cause, true)
+                });
+            }
             if point.is_none_or(|point| point.event < run.last_step()) {
                 return Some(plain(step, true));
             }
@@ -69,6 +76,16 @@ impl Page {
             is_step,
             is_before_note: self.shows_notes() && note.is_some_and(|note| note.time > point.at),
         })
+    }
+
+    /// Says what went wrong in the latest step, if that causes two values to be chosen later in the recorded run.
+    fn blame_for_step(&self, run: &Run, names: &Names) -> Option<Phrase> {
+        let failure = self.forecast().failure()?;
+        let mut later = run.clone();
+        later.seek(failure);
+        let cause = conflict(&later, &names.knowing(later.cluster().values()))?.cause?;
+        let step = run.last_step()..run.events().len();
+        step.contains(&cause.event).then_some(cause.sentence)
     }
 
     /// Returns how long the caption needs, and when the next turning point replaces it.

@@ -73,7 +73,9 @@ impl Mark {
                     && other.mark != mark
                     && mark != Self::Note
                 {
-                    place = if place < other.place {
+                    // Whatever happens in the millisecond of a failure leads up to it.
+                    let is_earlier = place < other.place + u64::from(other.mark == Self::Conflict);
+                    place = if is_earlier {
                         other.place.saturating_sub(gap)
                     } else {
                         other.place + gap
@@ -337,7 +339,7 @@ mod tests {
 
     #[test]
     fn marks_merge_with_their_kind_and_step_aside_for_others() {
-        use Mark::{Choice, Fault, Note, Repair};
+        use Mark::{Choice, Conflict, Fault, Note, Repair};
         let marks = [
             (Fault, 0),
             (Choice, 4),
@@ -349,12 +351,16 @@ mod tests {
             (Note, 41),
             (Repair, 68),
             (Fault, 70),
+            (Choice, 100),
+            (Conflict, 100),
         ];
         let spaced = [
+            (Conflict, 100, 100, false),
             (Fault, 0, 0, true),
             (Fault, 10, 10, false),
             (Fault, 70, 70, false),
             (Choice, 30, 30, false),
+            (Choice, 100, 90, false),
             (Repair, 68, 60, false),
             (Note, 40, 40, false),
             (Note, 41, 41, false),

@@ -204,12 +204,17 @@ impl<'a, P: Described> Strip<'a, P> {
         for (mark, _) in marks {
             space.take(OrientedBox::level(self.point(mark), (7.0, 7.0)));
         }
+        let mut previous = None;
         let outcomes = Vec::from_iter(marks.iter().filter_map(|(mark, fact)| {
             let (class, says) = self.outcome(fact)?;
-            // Before its mark, a violation would seem to blame the messages there.
-            let only_after = matches!(fact, Fact::Violated { .. });
-            let place =
-                space.beside_mark(self.point(mark), bold_width(&says, FONT_SIZE), only_after)?;
+            let (at, width) = (self.point(mark), bold_width(&says, FONT_SIZE));
+            // Before its mark, a violation would seem to blame the messages there, and a label that reaches back to the
+            // previous outcome would seem to be about that.
+            let reaches_back = previous
+                .replace(at.x)
+                .is_some_and(|x| at.x - x < width + 2.0 * FONT_SIZE);
+            let only_after = matches!(fact, Fact::Violated { .. }) || reaches_back;
+            let place = space.beside_mark(at, width, only_after)?;
             Some((mark.event, label(&["says", "outcome", class], place, says)))
         }));
         let is_all = matches!(labels, Labels::All(_));

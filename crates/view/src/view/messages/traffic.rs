@@ -33,7 +33,7 @@ pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
 
 /// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy. A
 /// wider label has priority, because it carries a value. A label hides other messages only if its group has no better
-/// one.
+/// one, and a copy's label never hides a message that has no copy.
 #[doc(hidden)]
 pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let stages: &[&[Round]] = if labels.len() > MAX_WITH_REPEATS {
@@ -73,6 +73,11 @@ fn show(
     order.sort_by_cached_key(|(_, label)| {
         u64::MAX - 2 * u64::from(rank(label)) - u64::from(label.shown)
     });
+    let is_lone = |label: &Label| labels.iter().filter(|it| it.group == label.group).count() == 1;
+    let mut lone = Vec::new();
+    if stages.len() > 1 {
+        lone.extend(order.iter().copied().filter(|(_, label)| is_lone(label)));
+    }
     let mut passes = Vec::new();
     for &rounds in stages {
         for peers in order.chunk_by(|(_, one), (_, other)| rank(one) == rank(other)) {
@@ -100,10 +105,15 @@ fn show(
                 };
                 other != index && label.area.covers(&marker) > 0.0
             };
+            let spared = match round {
+                Round::First if lone.iter().any(|&(other, _)| other == index) => &[][..],
+                Round::First => &lone,
+                Round::FirstInClear | Round::RepeatInClear => &order,
+            };
             if label.area.is_inside(size)
                 && chosen.iter().all(allows)
                 && taken.iter().all(is_clear)
-                && (round == Round::First || !order.iter().any(hides))
+                && !spared.iter().any(hides)
             {
                 chosen.push((index, *label));
             }
@@ -143,6 +153,12 @@ mod tests {
             shown(&[100.0, 120.0, 300.0, 500.0].map(copy)),
             [false, false, true, true]
         );
+    }
+
+    #[test]
+    fn the_label_of_a_copy_does_not_hide_a_lone_message() {
+        let messages = [(0, 200.0, 50.0), (0, 160.0, 50.0), (1, 235.0, 30.0)];
+        assert_eq!(shown(&messages), [false, true, false]);
     }
 
     #[test]
