@@ -230,6 +230,8 @@ pub enum OpenAction {
     Own(Rc<Scenario>, Box<Authoring>),
     /// A counterexample from the model checker, which starts playing at once.
     Counterexample(Rc<Scenario>),
+    /// A counterexample for *Find a failing run*. It is ignored if the user has closed the model checker since.
+    Failure(Rc<Scenario>),
     /// A livelock from the model checker. Playback loops between the two times.
     Loop(Rc<Scenario>, (Millis, Millis)),
     /// A scenario from the host page of an embed. It replaces the shown run.

@@ -99,7 +99,7 @@ pub struct Panels {
     pub(super) lesson_tab: Option<Tab>,
     /// How often the model checker has been asked to start since a tab was last picked.
     pub check_requests: u32,
-    /// Whether the user has asked for a failing run, so that a counterexample plays at once in the sandbox.
+    /// Whether the user has asked for a failing run, so that a counterexample opens at once in the sandbox.
     pub seeks_failure: bool,
     pub(super) turn: Option<Turn>,
 }

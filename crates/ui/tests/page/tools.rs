@@ -260,7 +260,12 @@ fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
 
     let (own, title) = (user.run().id(), user.page.scenario().title.clone());
     let found = paxos_scenario::scenario::built_in("amnesia").unwrap();
-    user.act(Action::Open(OpenAction::Counterexample(found.into())));
+    let found = Action::Open(OpenAction::Failure(found.into()));
+    user.act(Action::View(ViewAction::ClosePanel));
+    user.act(found.clone());
+    assert_eq!(user.run().id(), own);
+    user.edit(ClusterAction::FindFailure);
+    user.act(found);
     assert_eq!((user.page.tab(), user.page.time.mode), (None, Mode::Paused));
     assert!(user.page.is_sandbox() && !user.page.shows_notes());
     assert_eq!(user.page.scenario().title, title);

@@ -312,3 +312,16 @@ fn front_page_fits_every_window_with_large_touch_targets() {
         }
     });
 }
+
+#[test]
+fn the_picture_on_a_card_opens_that_card() {
+    browser_test(async |page| {
+        page.open_front_page().await;
+        let hits = "return [...document.querySelectorAll('.doors svg')].map(picture => {
+            picture.scrollIntoView();
+            const { x, y, width, height } = picture.getBoundingClientRect();
+            return !!document.elementFromPoint(x + width / 2, y + height / 2).closest('h2');
+        })";
+        assert_eq!(page.eval::<Vec<bool>>(hits).await, [true; 4]);
+    });
+}

@@ -524,3 +524,22 @@ fn safe_verdict_is_withdrawn_after_a_crash_with_amnesia() {
         .await;
     });
 }
+
+#[test]
+fn find_a_failing_run_tries_more_ballots_and_shows_the_failure_in_the_sandbox() {
+    browser_test(async |page| {
+        crate::canvas::open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.click_button("Add proposer").await;
+        page.click_button("Play").await;
+        page.click_button("Add a bug").await;
+        let switch = page.center_of("[data-rule=lowest-vote] input").await;
+        page.tap(site_tests::Pointer::Mouse, switch).await;
+        page.click_button("Find a failing run").await;
+        page.button("Go to the cause").await;
+        assert!(
+            page.eval::<bool>("return document.querySelector('.sheet').hidden")
+                .await
+        );
+        assert!(page.has_button("Crash").await);
+    });
+}

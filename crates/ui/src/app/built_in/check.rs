@@ -120,8 +120,8 @@ fn use_pursuit(props: &PageProps, search: &Status, wider: &Callback<u32>) {
     use_effect_with(search.name(), move |_| {
         let Some(outcome) = outcome else { return };
         if let Some(found) = outcome.failing_run() {
-            dispatch.dispatch(Action::Open(OpenAction::Counterexample(found)));
-            focus_soon(".conflict button, .controls .primary");
+            dispatch.dispatch(Action::Open(OpenAction::Failure(found)));
+            focus_soon(".conflict button");
         } else if let Some(more) = outcome.more_ballots() {
             wider.emit(more);
         }

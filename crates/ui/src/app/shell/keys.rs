@@ -60,7 +60,7 @@ pub const KEYS: [(&str, &str); 20] = [
         mark!("focus a process, or a message while paused, and then:"),
     ),
     (
-        "Enter",
+        mark!("Enter, Space"),
         mark!("select it, or apply the active tool; Escape cancels"),
     ),
     (

@@ -4,6 +4,7 @@ mod advice;
 mod as_code;
 mod caption;
 mod compare_rules;
+mod counterexample;
 mod embed;
 mod experiment_forecast;
 mod experiments;

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use crate::base::i18n::{full_stop, sentences};
 use crate::base::t;
 use crate::goals::{GOALS, StartedGoal};
-use crate::history::{Run, RunId, Session};
+use crate::history::{Run, Session};
 use crate::scenario::sniff::is_text_script;
 use crate::scenario::wording::without_full_stop;
 use crate::scenario::{Authoring, LIVE, Scenario, built_in, limits};
@@ -256,16 +256,8 @@ impl Page {
                 self.set_authoring(*authoring);
                 self.report_ignored_parts();
             }
-            OpenAction::Counterexample(scenario) if self.panels.seeks_failure => {
-                self.show_failure(&scenario)
-            }
-            OpenAction::Counterexample(scenario) => {
-                let old = self.session.borrow().number();
-                self.begin_counterexample(&scenario);
-                let text = t!("This is the shortest run that gets there. Run {old} is saved.");
-                self.notify(text);
-                self.reduce_lesson(LessonAction::Begin, None);
-            }
+            OpenAction::Counterexample(scenario) => self.open_counterexample(&scenario),
+            OpenAction::Failure(scenario) => self.show_failure(&scenario),
             OpenAction::Loop(scenario, cycle) => {
                 let run = self.begin_counterexample(&scenario);
                 self.checks.cycle = Some((run, cycle));
@@ -293,41 +285,6 @@ impl Page {
         if self.side_by_side().is_none() {
             self.narrate_embed();
         }
-    }
-
-    /// Starts a run of a counterexample, remembers which run was checked, and returns the new run.
-    fn begin_counterexample(&mut self, scenario: &Scenario) -> RunId {
-        let checked = self.run().id();
-        self.stage.selected = None;
-        let mut scenario = scenario.clone();
-        scenario.adopt_amnesia_rule(&self.scenario().setup);
-        self.begin_keeping_if(scenario, None, true);
-        let run = self.run().id();
-        self.tools.checked = Some((run, checked));
-        run
-    }
-
-    /// Shows the moment at which a counterexample fails, as a run of the user's cluster.
-    fn show_failure(&mut self, counterexample: &Scenario) {
-        let mut scenario = counterexample.clone();
-        scenario.notes.clear();
-        scenario.title = self.scenario().title.clone();
-        self.begin_counterexample(&scenario);
-        self.set_tab(None);
-        let failure = self.forecast().failure();
-        self.reduce_time(failure.map_or(TimeAction::Play, TimeAction::RunTo));
-        let why = t!("The bug needs other faults, so this is a new run.");
-        self.notify(sentences([
-            why.into(),
-            t!("Undo brings back the old one.").into(),
-        ]));
-    }
-
-    /// Records that the shown run is a counterexample to the run with this number, if there is one.
-    pub fn set_checked_run(&mut self, number: usize) {
-        let session = self.session.borrow();
-        let checked = session.runs().get(number.wrapping_sub(1));
-        self.tools.checked = checked.map(|checked| (session.run().id(), checked.id()));
     }
 
     /// Tells the author of a scenario which of its notes and settings have no effect, and why.

@@ -27,9 +27,9 @@ impl Action {
         match self {
             // Returning from a counterexample continues a lesson's experiment, but the counterexample is left behind.
             Self::History(HistoryAction::ShowRun(run)) if checked == Some(*run) => Departure::Undo,
-            Self::Open(OpenAction::Counterexample(_) | OpenAction::Loop(..)) => {
-                Departure::Experiment
-            }
+            Self::Open(
+                OpenAction::Counterexample(_) | OpenAction::Failure(_) | OpenAction::Loop(..),
+            ) => Departure::Experiment,
             Self::History(HistoryAction::Undo | HistoryAction::Redo) => Departure::Undo,
             Self::Open(_)
             | Self::Challenge(_)

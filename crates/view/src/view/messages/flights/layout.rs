@@ -213,11 +213,6 @@ fn rest<P: Described>(
         (still || flight.envelope.held) && !flight.envelope.message.recedes
     };
     let had_label = |flight: &Flight<Style>| moment.labeled.contains(&flight.envelope.id);
-    let least_share = if moment.starts_at_sender {
-        JUST_MOVING
-    } else {
-        0.0
-    };
     let mut resting = Vec::new();
     for (index, &alike) in alike.iter().enumerate() {
         let flight = &flights[index];
@@ -228,14 +223,17 @@ fn rest<P: Described>(
             |other: &Flight<Style>| other.group() == flight.group() && had_label(other);
         let is_marker = flight.envelope.message.is_quiet
             || !had_label(flight) && flights.iter().any(stands_for_it);
-        let share = f64::from(flight.envelope.progress(moment.cluster.now())) / 1e6;
+        let mut share = f64::from(flight.envelope.progress(moment.cluster.now())) / 1e6;
+        if moment.starts_at_sender && !flight.envelope.held {
+            share = share.max(JUST_MOVING);
+        }
         resting.push(Resting {
             way: flight.way,
             half: if is_marker { (SIGN, SIGN) } else { flight.half },
             // A marker has a group of its own, so that it does not count as its group's label.
             alike: if is_marker { usize::MAX } else { alike },
             held: flight.envelope.held,
-            share: share.max(least_share),
+            share,
         });
         flights[index].labelled = !is_marker;
     }
