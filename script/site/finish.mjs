@@ -1,8 +1,10 @@
 // @ts-check
 // Completes the site after Trunk has built the WebAssembly. Trunk calls this after each build.
 
+import { once } from 'node:events';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 
 import { renderArticles } from './articles.mjs';
 import { folder } from './folder.mjs';
@@ -10,7 +12,6 @@ import { shortenImports } from './imports.mjs';
 import { compileCatalogs } from './locales.mjs';
 import { lowerStyles } from './lower.mjs';
 import { buildNodePackage } from './node.mjs';
-import { renderOpenings } from './openings.mjs';
 import { writePages } from './pages.mjs';
 import { renderQuestions } from './questions/page.mjs';
 import { buildScripts } from './scripts.mjs';
@@ -27,9 +28,11 @@ const tags = compileCatalogs();
 const { entry, app } = await buildScripts(tags, lowerStyles());
 
 // These run the programs that have just been built.
+const worker = new URL('openings-worker.mjs', import.meta.url);
+const openings = new Worker(worker, { argv: [folder], workerData: { app, tags } });
 buildNodePackage(tags);
 renderArticles();
-await Promise.all([renderOpenings(app, tags), renderQuestions(tags), import('./previews.mjs')]);
+await Promise.all([once(openings, 'exit'), renderQuestions(tags), import('./previews.mjs')]);
 
 writePages(entry, tags);
 
