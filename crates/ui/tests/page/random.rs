@@ -92,8 +92,12 @@ fn chaos_is_off_after_undo_returns_to_manual_delivery() {
     user.act(Action::Delivery(DeliveryAction::Manual));
     user.propose("S1", "X");
     user.act(Action::Delivery(DeliveryAction::Timed));
+    let given = user.run().commands_done();
     user.act(Action::Cluster(ClusterAction::SetChaos(true)));
     assert!(user.page.has_chaos(&user.run()));
+    // The first fault comes at once.
+    assert_eq!(user.run().commands_done(), given + 1);
+    user.undo();
     user.undo();
     assert!(user.page.is_manual() && !user.page.has_chaos(&user.run()));
 }

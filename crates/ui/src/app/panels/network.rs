@@ -17,7 +17,7 @@ const LONGEST: u32 = 400;
 pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Html {
     html! {
         if page.is_manual() {
-            <p>{ t!("Manual delivery is on: no message arrives until you deliver it, and no time passes.") }</p>
+            <p>{ t!("Manual delivery is on: no time passes, and you deliver each message. Play does that for you.") }</p>
             <div class="actions">
                 { button(dispatch, Action::Delivery(DeliveryAction::Timed), t!("Turn off manual delivery")) }
             </div>

@@ -66,7 +66,7 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     let delete = Action::History(HistoryAction::DeleteBranch(shown));
     html! {
         <div class="branches" role="group" aria-label={t!("Branches")}>
-            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={name(run.branch())}
+            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("Rename {name}", name = name(run.branch()))}
                 autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
             { button(dispatch, delete, t!("Delete {name}", name = name(run.branch()))) }
         </div>

@@ -10,7 +10,7 @@ use super::drawing::Chunks;
 /// The initial span of a run without notes, in milliseconds.
 const SPAN: f64 = 600.0;
 /// The most milliseconds per pixel of that span, which keep the lines of a broadcast apart on a phone.
-const MAX_DENSITY: f64 = 1.2;
+const MAX_DENSITY: f64 = 0.85;
 /// The shortest initial span of a run with notes.
 const MIN_NOTES_SPAN: f64 = 240.0;
 /// The longest initial span of a run with notes.
@@ -75,6 +75,10 @@ impl TimeWindow {
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
+        if self.span < old_span {
+            // The diagram has been measured or resized, so its start was chosen for another span.
+            self.start = 0.0;
+        }
         // While nothing changes, the user can scroll elsewhere.
         if is_new_run || cursor != self.cursor || self.span < old_span {
             self.keep_in_view(cursor);
@@ -88,7 +92,7 @@ impl TimeWindow {
         if matches!(self.zoom, Zoom::Whole) {
             self.span = self.span.max(cursor * 1.05);
         } else if cursor < self.start || cursor > self.start + self.span * 0.94 {
-            self.start = (cursor - self.span * 0.6).max(0.0);
+            self.start = (cursor - self.span * 0.5).max(0.0);
         }
     }
 

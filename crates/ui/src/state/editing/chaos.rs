@@ -74,9 +74,12 @@ impl Page {
             self.time.mode = Mode::Playing;
             // Propose the typed values, as Play does.
             self.propose_all(self.prepared());
-            let time = self.run().cluster().next_fault_at();
-            let text = t!("Chaos injects random faults as the run plays, the first at {time} ms.");
-            self.notify(text);
+            // The first fault comes at once, unless the recorded past is being replayed.
+            let (now, end) = (self.run().cursor(), self.run().end());
+            if now.steps == end.steps {
+                inject(&mut self.run_to_command(), now.time);
+            }
+            self.notify(t!("Chaos injects random faults as the run plays.").into());
         }
     }
 

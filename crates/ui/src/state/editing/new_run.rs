@@ -130,7 +130,7 @@ impl Page {
             self.feedback.live_region = "".into();
             let consequence = match because {
                 Some(reason) => t!("{reason}, so this is a new run."),
-                None => t!("This is a new run.").into(),
+                None => t!("The run starts over.").into(),
             };
             let back = t!("Undo brings back the old one.");
             self.notify(sentences([why, consequence, back.into()]));

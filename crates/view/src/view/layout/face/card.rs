@@ -480,7 +480,8 @@ impl Writer {
         above: Phrase,
         below: Phrase,
     ) {
-        let (size, apart) = (self.font_size, if area.h < LOW_SLOT { 6.1 } else { 7.0 });
+        let size = self.font_size.min(LABEL_FONT_SIZE);
+        let apart = if self.has_tall_slots { 7.0 } else { 6.1 };
         let line = |dy| baseline(area, size, 0.0, dy);
         self.text(line(-apart), Anchor::Middle, upper, kind, above);
         self.text(line(apart), Anchor::Middle, size, "says", below);
