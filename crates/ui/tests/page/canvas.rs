@@ -385,6 +385,14 @@ fn a_counterexample_shows_its_amnesia_as_a_bug_that_can_be_removed() {
     assert!(fails(&user));
     user.edit(ClusterAction::SetMutation(bug, false));
     assert!(!fails(&user));
+
+    // A cluster that is built from it is an ordinary one.
+    user.edit(ClusterAction::Add(Roles::ACCEPTOR, None));
+    assert!(user.run().cluster().quorums().intersect());
+    assert_eq!(user.run().scenario().setup.network, scenario.setup.network);
+    assert_eq!(user.run().scenario().setup.retry, scenario.setup.retry);
+    user.play();
+    assert!(user.run().cluster().chosen().is_some());
 }
 
 #[test]

@@ -57,7 +57,7 @@ pub fn Check(props: &PageProps) -> Html {
             begin.emit(wider);
         })
     };
-    use_pursuit(props, &search, &wider);
+    use_failing_run(props, &search, &wider);
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*search {
@@ -111,7 +111,7 @@ fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
 
 /// If the user has asked for a failing run, shows the one that a search has found, or tries more ballots.
 #[hook]
-fn use_pursuit(props: &PageProps, search: &Status, wider: &Callback<u32>) {
+fn use_failing_run(props: &PageProps, search: &Status, wider: &Callback<u32>) {
     let outcome = match search {
         Status::Ended(outcome) if props.page.panels.seeks_failure => Some(outcome.clone()),
         _ => None,

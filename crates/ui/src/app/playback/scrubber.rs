@@ -107,7 +107,6 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
 fn sign(shown: ShownMark, x: String, gap: u64) -> Html {
     let (class, sign) = match shown.mark {
         Mark::Note => ("step", "•"),
-        // The user may have caused these faults, and looks for more than one.
         Mark::Fault if shown.is_several => ("fault", "××"),
         Mark::Fault => ("fault", "×"),
         Mark::Repair => ("repair", "✓"),

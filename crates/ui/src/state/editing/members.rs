@@ -37,14 +37,24 @@ impl Page {
         // Store the current places explicitly. Default places depend on the set of processes, so they would shift with
         // the next change.
         scenario.places = self.places();
-        // A lesson turns retries off to stay short. Turn them on again, so that the user's own cluster does not get
-        // stuck.
+        // A counterexample's network holds every message until the script releases it.
+        let setup = &mut scenario.setup;
+        let needs_script = setup.network.hold && !setup.network.hand && !scenario.script.is_empty();
+        if needs_script {
+            (setup.network, setup.nack) = (Default::default(), true);
+        }
+        // A lesson or a counterexample turns retries off to stay short. Turn them on again, so that the user's own
+        // cluster does not get stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
-        let retry = &mut scenario.setup.retry.backoff;
-        if is_lesson && *retry == Backoff::None {
-            *retry = self.profile().backoff;
+        if (is_lesson || needs_script) && setup.retry.backoff == Backoff::None {
+            setup.retry.backoff = self.profile().backoff;
         }
         let run = &*self.run();
+        // Majorities stay majorities when the acceptors change.
+        let majority = Some(run.cluster().quorums().acceptors().len() / 2 + 1);
+        if [setup.phase1, setup.phase2] == [majority; 2] && setup.uneven == Default::default() {
+            (setup.phase1, setup.phase2) = (None, None);
+        }
         let (was_tidy, count) = (is_tidy(&scenario), scenario.places.len());
         scenario.script.clear();
         scenario.setup.extensions.rounds = Default::default();

@@ -60,8 +60,11 @@ impl Mark {
     /// enough to overlap each other, and never move.
     pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<ShownMark> {
         let mut shown: Vec<ShownMark> = Vec::new();
-        for mark in Self::BY_IMPORTANCE {
-            for &(_, at) in marks.iter().filter(|(kind, _)| *kind == mark) {
+        // The first choice is the turning point of a run, and later ones are routine.
+        let [conflict, rest @ ..] = Self::BY_IMPORTANCE.map(|mark| (mark, usize::MAX));
+        let rounds = [conflict, (Self::Choice, 1)].into_iter().chain(rest);
+        for (mark, most) in rounds {
+            for &(_, at) in marks.iter().filter(|(kind, _)| *kind == mark).take(most) {
                 let near = |place: u64| {
                     let is_near = |other: &ShownMark| {
                         other.mark != Self::Note && other.place.abs_diff(place) < gap
@@ -82,7 +85,7 @@ impl Mark {
                     };
                 }
                 match near(place).map(|index| &mut shown[index]) {
-                    Some(other) => other.is_several |= other.mark == mark,
+                    Some(other) => other.is_several |= other.mark == mark && mark == Self::Fault,
                     None => shown.push(ShownMark {
                         mark,
                         at,
@@ -105,7 +108,7 @@ pub struct ShownMark {
     pub at: Millis,
     /// Its position on the shortest slider, in milliseconds.
     pub place: u64,
-    /// Whether it also stands for later events of its kind.
+    /// Whether it stands for several faults.
     pub is_several: bool,
 }
 
@@ -356,8 +359,8 @@ mod tests {
         ];
         let spaced = [
             (Conflict, 100, 100, false),
-            (Fault, 0, 0, true),
-            (Fault, 10, 10, false),
+            (Choice, 4, 4, false),
+            (Fault, 9, 14, true),
             (Fault, 70, 70, false),
             (Choice, 30, 30, false),
             (Choice, 100, 90, false),

@@ -75,6 +75,7 @@ fn show(
     });
     let is_lone = |label: &Label| labels.iter().filter(|it| it.group == label.group).count() == 1;
     let mut lone = Vec::new();
+    // Only a stage that is not busy has room to spare them.
     if stages.len() > 1 {
         lone.extend(order.iter().copied().filter(|(_, label)| is_lone(label)));
     }

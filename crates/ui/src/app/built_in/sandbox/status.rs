@@ -163,7 +163,7 @@ fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
     match page.prepared().len() {
         0 => None,
         1 => Some(t!("Add or drag processes, and break things as it plays.")),
-        _ => Some(t!("Or press Propose to start just one of them.")),
+        _ => Some(t!("Or select one proposer, and press Propose.")),
     }
 }
 
