@@ -333,7 +333,6 @@ fn picture(
             <g class="strokes" transform={transform.clone()}>{ strokes }</g>
             { markup(&strip.arrowheads()) }
             <g class="light" {transform}>{ highlighted(run, diagram, &margin.order, pointed.as_ref(), why) }</g>
-            { for labels.iter().map(markup) }
             { for cycle.map(|cycle| cycle_marker(cycle, &scale, lanes)) }
             { markup(&strip.crosses()) }
             { markup(&strip.marks()) }
@@ -342,6 +341,8 @@ fn picture(
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
                 <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
             </g>
+            // Labels lie above the veil, whose edge would cut through their words.
+            { for labels.iter().map(markup) }
             { for outcomes.map(|(_, label)| markup(label)) }
             // Covers the lines that begin before the visible range, so that the names stay readable.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />

@@ -64,7 +64,11 @@ impl Mark {
         let [conflict, rest @ ..] = Self::BY_IMPORTANCE.map(|mark| (mark, usize::MAX));
         let rounds = [conflict, (Self::Choice, 1)].into_iter().chain(rest);
         for (mark, most) in rounds {
-            for &(_, at) in marks.iter().filter(|(kind, _)| *kind == mark).take(most) {
+            let of_kind = marks
+                .iter()
+                .enumerate()
+                .filter(|(_, (kind, _))| *kind == mark);
+            for (index, &(_, at)) in of_kind.take(most) {
                 let near = |place: u64| {
                     let is_near = |other: &ShownMark| {
                         other.mark != Self::Note && other.place.abs_diff(place) < gap
@@ -76,9 +80,7 @@ impl Mark {
                     && other.mark != mark
                     && mark != Self::Note
                 {
-                    // Whatever happens in the millisecond of a failure leads up to it.
-                    let is_earlier = place < other.place + u64::from(other.mark == Self::Conflict);
-                    place = if is_earlier {
+                    place = if (at, index) < (other.at, other.index) {
                         other.place.saturating_sub(gap)
                     } else {
                         other.place + gap
@@ -89,6 +91,7 @@ impl Mark {
                     None => shown.push(ShownMark {
                         mark,
                         at,
+                        index,
                         place,
                         is_several: false,
                     }),
@@ -106,6 +109,8 @@ pub struct ShownMark {
     pub mark: Mark,
     /// The time of its event.
     pub at: Millis,
+    /// The index of its event among the marks, which orders those of one millisecond.
+    index: usize,
     /// Its position on the shortest slider, in milliseconds.
     pub place: u64,
     /// Whether it stands for several faults.
@@ -352,7 +357,7 @@ mod tests {
             (Choice, 30),
             (Note, 40),
             (Note, 41),
-            (Repair, 68),
+            (Repair, 70),
             (Fault, 70),
             (Choice, 100),
             (Conflict, 100),
@@ -364,18 +369,14 @@ mod tests {
             (Fault, 70, 70, false),
             (Choice, 30, 30, false),
             (Choice, 100, 90, false),
-            (Repair, 68, 60, false),
+            (Repair, 70, 60, false),
             (Note, 40, 40, false),
             (Note, 41, 41, false),
         ];
-        assert_eq!(
-            Mark::spaced(&marks.map(|(mark, at)| (mark, Millis(at))), 10),
-            spaced.map(|(mark, at, place, is_several)| ShownMark {
-                mark,
-                at: Millis(at),
-                place,
-                is_several
-            })
-        );
+        let shown = Mark::spaced(&marks.map(|(mark, at)| (mark, Millis(at))), 10);
+        let shown = shown
+            .iter()
+            .map(|it| (it.mark, it.at.0, it.place, it.is_several));
+        assert_eq!(Vec::from_iter(shown), spaced);
     }
 }

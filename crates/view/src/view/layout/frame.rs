@@ -384,9 +384,9 @@ impl Frame {
         let scale = self.cards().map(|cards| cards.scale);
         let scale = scale.or(server.map(|card| card.scale))?;
         let ((at, shape), w, h) = (figure, 22.0 * scale, 8.0 * scale);
-        // On a tall card the label is above the name, which it must not cover.
+        // On a tall card the label is above the name and a quorum's sign, which it must not cover.
         let is_tall = self.cards.is_some_and(|cards| cards.form == Form::Tall);
-        let lift = if is_tall { 0.75 } else { 0.25 };
+        let lift = if is_tall { 1.6 } else { 0.25 };
         let at = Point {
             x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
             y: (at.y - shape.half_height() - h * lift).max(h + 1.0),

@@ -6,7 +6,7 @@ use crate::base::{ProcessId, Quorum};
 use crate::scenario::Scenario;
 use crate::view::terms::of_check;
 use paxos_checker::checker::ModelError;
-use paxos_scenario::question::{Extension, Outline, most_ballots};
+use paxos_scenario::question::{Extension, Outline};
 
 use super::worker::Bounds;
 
@@ -77,11 +77,8 @@ fn describe_bounds(outline: &Outline, bounds: &Bounds) -> String {
             plural(slots)
         );
     }
-    match (bounds.ballots, most_ballots(outline.acceptors.len())) {
-        (Some(1), _) => String::from(" Tries 1 ballot."),
-        (Some(most), _) | (None, most @ 2) => format!(" Tries up to {most} ballots."),
-        (None, most) => format!(
-            " Each proposal gets one ballot, with at least 2 and at most {most} ballots in all."
-        ),
+    match bounds.ballots.unwrap_or(outline.ballots) {
+        1 => String::from(" Tries 1 ballot."),
+        most => format!(" Tries up to {most} ballots."),
     }
 }

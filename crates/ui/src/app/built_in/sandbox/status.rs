@@ -139,8 +139,6 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
     });
     advice.moves.extend(page.next_toward_conflict(run, &advice));
-    // The row fills from its end, so that Heal keeps its place while other buttons come and go.
-    advice.moves.reverse();
     // During playback, screen readers get the page's announcements of important events instead.
     let live = if page.time.mode.is_playing() {
         "off"

@@ -92,8 +92,9 @@ pub(super) fn ballots(
     };
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
     let source = |means: &String| html! { <span><i class="source" /><bdi>{ look.prose(means) }</bdi></span> };
-    // A stored vote shows its value, and needs no key.
-    let needs_key = |mark| mark != Mark::Filled && cells().any(|cell| cell.mark == mark);
+    // A vote shows its value, so only the dots and crosses need a key.
+    let needs_key =
+        |mark| matches!(mark, Mark::Ring | Mark::Cross) && cells().any(|cell| cell.mark == mark);
     let keys = table.legend.iter().filter(|(mark, _)| needs_key(*mark));
     let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ translate(means) }</span> });
     let left_out =
