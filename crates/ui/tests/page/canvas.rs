@@ -364,6 +364,7 @@ fn a_counterexample_shows_its_amnesia_as_a_bug_that_can_be_removed() {
 
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));
+    user.edit(ClusterAction::Remove(user.id("L")));
     let bug = Mutation::Amnesia.into();
     user.edit(ClusterAction::SetMutation(bug, true));
     let scenario = user.page.as_played();
@@ -385,6 +386,15 @@ fn a_counterexample_shows_its_amnesia_as_a_bug_that_can_be_removed() {
     assert!(fails(&user));
     user.edit(ClusterAction::SetMutation(bug, false));
     assert!(!fails(&user));
+    user.play();
+    let moves = user.page.advice().moves;
+    let retries = |(_, action): &(String, Action)| {
+        matches!(
+            action,
+            Action::Cluster(ClusterAction::Do(Command::Timeout { .. }))
+        )
+    };
+    assert!(moves.iter().any(retries), "{moves:?}");
 
     // A cluster that is built from it is an ordinary one.
     user.edit(ClusterAction::Add(Roles::ACCEPTOR, None));

@@ -118,7 +118,8 @@ fn the_live_cluster_offers_experiments_and_short_panels() {
                 .await
         })
         .await;
-        page.click_button("Pause").await;
+        // Playback stops there.
+        page.button("Play").await;
         for (panel, content) in [("Settings", ".settings"), ("Rules", ".rules")] {
             page.click_button(panel).await;
             page.center_of(content).await;

@@ -162,5 +162,5 @@ fn divergence(comparison: &Comparison) -> Html {
         let says = says.as_deref().unwrap_or(t!("nothing more happens"));
         html! { <span><b>{ with_label(&name, "") }</b>{ full_stop(&says) }</span> }
     });
-    html! { <p class="parted"><b>{ with_space(&t!("The runs diverge at {time}.", time = comparison.moment(*at))) }</b>{ for says }<span>{ t!("Faded processes are the same in both runs.") }</span></p> }
+    html! { <p class="parted"><b>{ with_space(&t!("The runs diverge at {time}.", time = comparison.moment(*at))) }</b>{ for says }</p> }
 }

@@ -22,6 +22,7 @@ pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Ht
                 { button(dispatch, Action::Delivery(DeliveryAction::Timed), t!("Turn off manual delivery")) }
             </div>
         } else {
+            if cluster.network().hold { <p>{ t!("The network holds every message until you or the script release it.") }</p> }
             { sliders(cluster, dispatch) }
             <div class="actions">
                 { command_button(cluster, dispatch, Command::Hold { message: None }, t!("Hold all messages")) }

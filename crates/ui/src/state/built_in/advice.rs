@@ -27,6 +27,15 @@ impl Advice {
             self.offer(cluster, label, Command::Propose { process, value });
         }
     }
+
+    /// Adds a button that retries the first proposer that waits for a quorum, and returns that proposer.
+    fn offer_retry(&mut self, cluster: &Cluster, names: &Names) -> Option<ProcessId> {
+        let mut ids = cluster.processes().map(|(id, _)| id);
+        let process = ids.find(|&process| cluster.check(&Command::Timeout { process }).is_ok())?;
+        let label = t!("Retry {name} now", name = names.name(process));
+        self.offer(cluster, label, Command::Timeout { process });
+        Some(process)
+    }
 }
 
 /// Returns whether some learner is running, and none of those that are has learned a value.
@@ -98,6 +107,8 @@ impl Page {
                 && have_learners_missed_the_value(cluster)
             {
                 advice.offer_proposal(cluster, names, value);
+            } else if self.is_at_rest() && self.explains_play() {
+                advice.offer_retry(cluster, names);
             }
             return advice;
         }
@@ -160,14 +171,10 @@ impl Page {
             advice.offer(cluster, t!("Release them").into(), release);
             return t!("The remaining messages are held.").into();
         }
-        let ids = cluster.processes().map(|(id, _)| id);
-        let mut waiting =
-            ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
-        if let Some(process) = waiting.next()
-            && !cluster.proposed_values().is_empty()
+        if !cluster.proposed_values().is_empty()
+            && let Some(process) = advice.offer_retry(cluster, names)
         {
-            let (name, retry) = (names.name(process), Command::Timeout { process });
-            advice.offer(cluster, t!("Retry {name} now"), retry);
+            let name = names.name(process);
             return t!("{name} did not hear from a quorum and has no retry timer.");
         }
         let Some(value) = cluster.proposed_values().last() else {

@@ -43,7 +43,7 @@ impl Page {
         self.set_tab(None);
         let failure = self.forecast().failure();
         self.reduce_time(failure.map_or(TimeAction::Play, TimeAction::RunTo));
-        let why = t!("The bug needs other faults, so this is a new run.");
+        let why = t!("The bug needs other faults, so this new run follows a script.");
         self.notify(sentences([
             why.into(),
             t!("Undo brings back the old one.").into(),
