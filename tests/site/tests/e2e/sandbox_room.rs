@@ -86,3 +86,31 @@ fn the_diagram_labels_a_choice_only_after_it_has_happened() {
         wait_for_js(&page, "only its mark is left", &is_ahead).await;
     });
 }
+
+#[test]
+fn a_second_tap_does_not_press_the_button_that_replaces_the_first() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.click_button("Add proposer").await;
+        page.click_button("Play").await;
+        page.click_button("Add a bug").await;
+        let switch = page.center_of("[data-rule=own-value-always] input").await;
+        page.tap(Pointer::Mouse, switch).await;
+        page.button("Skip to the failure").await;
+        // On a touch screen whose clock stands still, all taps are one burst.
+        let touch = "window.matchMedia = query => ({ matches: query.includes('coarse') });
+            window.tapTime = Date.now() + 1000; Date.now = () => tapTime; return null";
+        page.eval::<()>(touch).await;
+        page.click_button("Skip to the failure").await;
+        page.click_button("Remove the bug").await;
+        assert!(page.has_button("Go to the cause").await);
+        page.eval::<()>("tapTime += 1000; return null").await;
+        page.click_button("Remove the bug").await;
+        wait_for_js(
+            &page,
+            "the bug is off",
+            "!document.querySelector('.rules-off')",
+        )
+        .await;
+    });
+}

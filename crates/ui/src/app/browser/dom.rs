@@ -69,6 +69,13 @@ pub fn prefers_reduced_motion() -> bool {
     QUERY.with(|query| query.as_ref().is_some_and(web_sys::MediaQueryList::matches))
 }
 
+/// Returns whether the main pointer is a finger.
+pub fn is_touch_screen() -> bool {
+    let query =
+        web_sys::window().and_then(|window| window.match_media("(pointer: coarse)").ok()?);
+    query.is_some_and(|query| query.matches())
+}
+
 /// Sets lengths in an element's style, in pixels. This goes through the DOM, because the content security policy
 /// forbids a `style` attribute in the markup.
 pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {

@@ -1,12 +1,14 @@
 //! Buttons that dispatch an action. A button whose action is not possible is disabled, and says why.
 
+use std::cell::Cell;
+
 use yew::prelude::*;
 
 use crate::history::RunId;
 use crate::simulation::{Cluster, Command, refusal};
 
 use super::icon::{Icon, icon};
-use crate::app::browser::dom::on_typed;
+use crate::app::browser::dom::{is_touch_screen, on_typed};
 use crate::app::browser::focus::focusing;
 use crate::app::state::{
     Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
@@ -99,8 +101,16 @@ pub fn toggle(flag: &UseStateHandle<bool>) -> Callback<MouseEvent> {
 
 /// Ignores all but the first click of a burst, for a button that can appear in the place of the one that was meant.
 pub fn first_click(onclick: Callback<MouseEvent>) -> Callback<MouseEvent> {
+    /// The most milliseconds between the taps of a burst.
+    const BURST: f64 = 350.0;
+    thread_local! {
+        static LAST_CLICK: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+    }
     Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
+        let now = js_sys::Date::now();
+        // Not every browser counts taps as it counts clicks.
+        let is_repeated_tap = now - LAST_CLICK.replace(now) < BURST && is_touch_screen();
+        if event.detail() < 2 && !is_repeated_tap {
             onclick.emit(event);
         }
     })

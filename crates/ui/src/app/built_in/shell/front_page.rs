@@ -16,7 +16,7 @@ use crate::scenario::text::example;
 use super::demo::Demo;
 use crate::protocol::ProtocolName;
 
-use crate::app::browser::dom::{closest_attribute, find, root, set_on_root};
+use crate::app::browser::dom::{closest_attribute, find, is_touch_screen, root, set_on_root};
 use crate::app::browser::focus::{focus, focus_next_button};
 
 use crate::app::widgets::dialog::open;
@@ -54,9 +54,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
 /// keyboard.
 fn focus_first_control() {
     focus_next_button();
-    let touch =
-        web_sys::window().and_then(|window| window.match_media("(pointer: coarse)").ok()?);
-    if !touch.is_some_and(|query| query.matches()) {
+    if !is_touch_screen() {
         Timeout::new(0, || _ = focus(".script textarea")).forget();
     }
 }
