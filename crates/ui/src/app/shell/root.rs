@@ -29,7 +29,7 @@ use crate::app::playback::painter::{Painter, PainterProps};
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::state::{
-    Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, enable_tools,
+    Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, enable_tools, has_paxos_servers,
 };
 use crate::app::timeline::{Timeline, chart};
 use crate::app::use_session;
@@ -147,7 +147,8 @@ fn uncover_stage(page: &Page, dispatch: &Dispatch) -> Option<Callback<PointerEve
 /// Returns the classes that select a screen's layout.
 fn screen_classes(page: &Page) -> Classes {
     if page.screen == Screen::Build {
-        return classes!("middle", "builds", PARTS.side.class);
+        let servers = has_paxos_servers(&page.scenario().setup).then_some("servers");
+        return classes!("middle", "builds", servers, PARTS.side.class);
     }
     classes!(
         "middle",

@@ -335,13 +335,13 @@ fn picture(
             <g class="light" {transform}>{ highlighted(run, diagram, &margin.order, pointed.as_ref(), why) }</g>
             { for cycle.map(|cycle| cycle_marker(cycle, &scale, lanes)) }
             { markup(&strip.crosses()) }
-            { markup(&strip.marks()) }
             <g ref={painter.cursor.clone()} class="cursor">
                 // The veil dims the future.
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
                 <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
             </g>
-            // Labels lie above the veil, whose edge would cut through their words.
+            // The cursor would hide a mark at its time, and cut through a label's words.
+            { markup(&strip.marks()) }
             { for labels.iter().map(markup) }
             { for outcomes.map(|(_, label)| markup(label)) }
             // Covers the lines that begin before the visible range, so that the names stay readable.

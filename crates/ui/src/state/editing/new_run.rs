@@ -32,7 +32,7 @@ pub(in crate::state) struct Change {
 }
 
 /// Returns whether a process of built-in single-decree Paxos both proposes and accepts.
-pub(in crate::state) fn has_paxos_servers(setup: &Setup) -> bool {
+pub fn has_paxos_servers(setup: &Setup) -> bool {
     Page::is_single_decree(setup)
         && setup
             .processes
