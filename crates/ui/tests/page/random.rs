@@ -97,6 +97,11 @@ fn chaos_is_off_after_undo_returns_to_manual_delivery() {
     assert!(user.page.has_chaos(&user.run()));
     // The first fault comes at once.
     assert_eq!(user.run().commands_done(), given + 1);
+    // Chaos pauses in the part of the run that was delivered manually.
+    user.act(Action::Time(TimeAction::SeekEvent(0)));
+    assert!(user.page.is_manual() && !user.page.has_chaos(&user.run()));
+    user.act(Action::Time(TimeAction::SeekEvent(usize::MAX)));
+    assert!(user.page.has_chaos(&user.run()));
     user.undo();
     user.undo();
     assert!(user.page.is_manual() && !user.page.has_chaos(&user.run()));

@@ -75,12 +75,13 @@ impl TimeWindow {
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
-        if self.span < old_span {
-            // The diagram has been measured or resized, so its start was chosen for another span.
+        // The diagram has been measured or resized, so its start was chosen for another span.
+        let has_shrunk = self.span < old_span;
+        if has_shrunk {
             self.start = 0.0;
         }
         // While nothing changes, the user can scroll elsewhere.
-        if is_new_run || cursor != self.cursor || self.span < old_span {
+        if is_new_run || cursor != self.cursor || has_shrunk {
             self.keep_in_view(cursor);
         }
     }

@@ -104,11 +104,12 @@ impl Page {
                 self.offer_restarts(cluster, names, &mut advice);
             } else if let Some(value) = cluster.proposed_values().last()
                 && self.is_at_rest()
-                && have_learners_missed_the_value(cluster)
             {
-                advice.offer_proposal(cluster, names, value);
-            } else if self.is_at_rest() && self.explains_play() {
-                advice.offer_retry(cluster, names);
+                if have_learners_missed_the_value(cluster) {
+                    advice.offer_proposal(cluster, names, value);
+                } else if self.explains_play() {
+                    advice.offer_retry(cluster, names);
+                }
             }
             return advice;
         }

@@ -40,8 +40,9 @@ impl Page {
         // A counterexample's network holds every message until the script releases it.
         let setup = &mut scenario.setup;
         let needs_script = setup.network.hold && !setup.network.hand && !scenario.script.is_empty();
-        if needs_script {
-            (setup.network, setup.nack) = (Default::default(), true);
+        setup.nack |= needs_script;
+        if std::mem::take(&mut setup.extensions.is_scripted) || needs_script {
+            setup.network = Default::default();
         }
         // A lesson or a counterexample turns retries off to stay short. Turn them on again, so that the user's own
         // cluster does not get stuck.
@@ -59,9 +60,6 @@ impl Page {
         scenario.script.clear();
         scenario.setup.extensions.rounds = Default::default();
         scenario.setup.extensions.labels = Default::default();
-        if std::mem::take(&mut scenario.setup.extensions.is_scripted) {
-            scenario.setup.network = Default::default();
-        }
         // A recorded schedule needs manual delivery, but the user has not asked for it.
         if self.is_manual() && !self.lists_next_actions() {
             make_timed(&mut scenario);

@@ -60,42 +60,45 @@ impl Mark {
     /// enough to overlap each other, and never move.
     pub fn spaced(marks: &[(Self, Millis)], gap: u64) -> Vec<ShownMark> {
         let mut shown: Vec<ShownMark> = Vec::new();
-        // The first choice is the turning point of a run, and later ones are routine.
-        let [conflict, rest @ ..] = Self::BY_IMPORTANCE.map(|mark| (mark, usize::MAX));
-        let rounds = [conflict, (Self::Choice, 1)].into_iter().chain(rest);
-        for (mark, most) in rounds {
-            let of_kind = marks
+        // The first choice is the turning point of a run, so only a conflict outranks it.
+        let first_choice = marks.iter().position(|(mark, _)| *mark == Self::Choice);
+        let mut order = Vec::from_iter(marks.iter().copied().enumerate());
+        order.sort_by_cached_key(|&(index, (mark, _))| {
+            if first_choice == Some(index) {
+                return 1;
+            }
+            2 * Self::BY_IMPORTANCE
                 .iter()
-                .enumerate()
-                .filter(|(_, (kind, _))| *kind == mark);
-            for (index, &(_, at)) in of_kind.take(most) {
-                let near = |place: u64| {
-                    let is_near = |other: &ShownMark| {
-                        other.mark != Self::Note && other.place.abs_diff(place) < gap
-                    };
-                    shown.iter().position(is_near)
+                .take_while(|it| **it != mark)
+                .count() as u64
+        });
+        for (index, (mark, at)) in order {
+            let near = |place: u64| {
+                let is_near = |other: &ShownMark| {
+                    other.mark != Self::Note && other.place.abs_diff(place) < gap
                 };
-                let mut place = at.0;
-                if let Some(other) = near(place).map(|index| shown[index])
-                    && other.mark != mark
-                    && mark != Self::Note
-                {
-                    place = if (at, index) < (other.at, other.index) {
-                        other.place.saturating_sub(gap)
-                    } else {
-                        other.place + gap
-                    };
-                }
-                match near(place).map(|index| &mut shown[index]) {
-                    Some(other) => other.is_several |= other.mark == mark && mark == Self::Fault,
-                    None => shown.push(ShownMark {
-                        mark,
-                        at,
-                        index,
-                        place,
-                        is_several: false,
-                    }),
-                }
+                shown.iter().position(is_near)
+            };
+            let mut place = at.0;
+            if let Some(other) = near(place).map(|index| shown[index])
+                && other.mark != mark
+                && mark != Self::Note
+            {
+                place = if (at, index) < (other.at, other.index) {
+                    other.place.saturating_sub(gap)
+                } else {
+                    other.place + gap
+                };
+            }
+            match near(place).map(|index| &mut shown[index]) {
+                Some(other) => other.is_several |= other.mark == mark,
+                None => shown.push(ShownMark {
+                    mark,
+                    at,
+                    index,
+                    place,
+                    is_several: false,
+                }),
             }
         }
         shown
@@ -113,7 +116,7 @@ pub struct ShownMark {
     index: usize,
     /// Its position on the shortest slider, in milliseconds.
     pub place: u64,
-    /// Whether it stands for several faults.
+    /// Whether it also stands for later events of its kind.
     pub is_several: bool,
 }
 

@@ -75,8 +75,8 @@ fn show(
     });
     let is_lone = |label: &Label| labels.iter().filter(|it| it.group == label.group).count() == 1;
     let mut lone = Vec::new();
-    // Only a stage that is not busy has room to spare them.
-    if stages.len() > 1 {
+    // Only a stage with room for repeated labels has room to spare them.
+    if stages.contains(&&[Round::RepeatInClear][..]) {
         lone.extend(order.iter().copied().filter(|(_, label)| is_lone(label)));
     }
     let mut passes = Vec::new();

@@ -67,18 +67,11 @@ fn rules(outline: &Outline) -> String {
 
 /// Says how many ballots are tried, and how many slots of a replicated log.
 fn describe_bounds(outline: &Outline, bounds: &Bounds) -> String {
-    if let Some(slots) = outline.slots {
-        let ballots = bounds.ballots.unwrap_or(outline.ballots);
-        let slots = bounds.slots.unwrap_or(slots);
-        let plural = |count| if count == 1 { "" } else { "s" };
-        return format!(
-            " Tries up to {ballots} ballot{} and {slots} slot{}.",
-            plural(ballots),
-            plural(slots)
-        );
-    }
-    match bounds.ballots.unwrap_or(outline.ballots) {
-        1 => String::from(" Tries 1 ballot."),
-        most => format!(" Tries up to {most} ballots."),
-    }
+    let plural = |count| if count == 1 { "" } else { "s" };
+    let ballots = bounds.ballots.unwrap_or(outline.ballots);
+    let slots = outline.slots.map_or_default(|usual| {
+        let slots = bounds.slots.unwrap_or(usual);
+        format!(" and {slots} slot{}", plural(slots))
+    });
+    format!(" Tries up to {ballots} ballot{}{slots}.", plural(ballots))
 }
