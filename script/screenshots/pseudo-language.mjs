@@ -41,16 +41,16 @@ function problems() {
       ...['aria-label', 'aria-valuetext', 'title', 'placeholder'].map(name => element.getAttribute(name) ?? ''),
     );
     const { overflowX, textOverflow } = getComputedStyle(element);
-    // The header hides a summary that has no room, and a legend may be only for screen readers.
-    const isCut =
-      ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis' && !element.matches('.summary, legend');
+    // A summary or a band hides a whole text that has no room, and a legend may be only for screen readers.
+    const hides = element.matches('.summary, .band, legend');
+    const isCut = ['hidden', 'clip'].includes(overflowX) && textOverflow !== 'ellipsis' && !hides;
     if (
       isCut &&
       element.clientWidth > 2 &&
       element.scrollWidth > element.clientWidth + 2 &&
       element.textContent?.includes('⟦')
     )
-      found.push(`cut off: <${element.localName} class="${element.className}">`);
+      found.push(`cut off: <${element.localName} class="${element.classList}">`);
   }
   const { scrollWidth, clientWidth } = document.documentElement;
   if (scrollWidth > clientWidth) {
