@@ -1,5 +1,7 @@
 //! Throttles updates for components that need not render at every simulation event.
 
+use std::cell::Cell;
+
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -9,23 +11,33 @@ use crate::app::state::{Mode, Playback};
 /// which is too fast to read.
 pub const READABLE: f64 = 250.0;
 
-/// Returns the latest `Playback` state while paused. During playback, returns a copy that is up to `interval`
-/// milliseconds old.
+/// The least time between the updates of two components, in milliseconds. They take turns, so that no single frame has
+/// to render them all.
+const TURN: f64 = 12.0;
+
+thread_local! {
+    /// When the last component took its turn.
+    static LAST_TURN: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+}
+
+/// Returns the latest `Playback` state while paused. During playback, returns a copy that is about `interval`
+/// milliseconds old at most.
 #[hook]
 pub fn use_throttled(latest: &Playback, interval: f64) -> Playback {
     let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));
-    let waiting = use_mut_ref(|| None::<Timeout>);
+    // The timer for the next update, and when it fires.
+    let waiting = use_mut_ref(|| None::<(Timeout, f64)>);
     let render = use_force_update();
     let now = js_sys::Date::now();
     let mut shown = shown.borrow_mut();
-    let left = shown.1 + interval - now;
-    if latest.mode != Mode::Playing || left <= 0.0 {
+    let due = (shown.1 + interval).max(LAST_TURN.get() + TURN);
+    if latest.mode != Mode::Playing || due <= now {
         *shown = (latest.clone(), now);
         waiting.take();
-    } else if shown.0 != *latest {
-        let again = move || render.force_update();
-        let mut waiting = waiting.borrow_mut();
-        waiting.get_or_insert_with(|| Timeout::new(left as u32 + 1, again));
+        LAST_TURN.set(now);
+    } else if shown.0 != *latest && waiting.borrow().as_ref().is_none_or(|&(_, at)| at <= now) {
+        let timer = Timeout::new((due - now) as u32 + 1, move || render.force_update());
+        waiting.replace(Some((timer, due)));
     }
     shown.0.clone()
 }
