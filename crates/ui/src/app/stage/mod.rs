@@ -329,8 +329,12 @@ fn anchor(
 
 /// Returns the CSS classes for the page's tool and modes.
 fn looks(page: &Page, run: &Run) -> Classes {
+    let is_at_failure = !page.time.mode.is_playing()
+        && page.explains_play()
+        && page.forecast().failure() == Some(run.cluster().now());
     classes!(
         tool_class(page),
+        is_at_failure.then_some("failed"),
         page.time.mode.is_still().then_some("still"),
         (!page.spotlight(run).is_empty()).then_some("lit"),
         (page.stage.view.scale > 1.0).then_some("close"),

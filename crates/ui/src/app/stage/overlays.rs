@@ -99,7 +99,8 @@ pub(super) fn timers(
         } else {
             1.0
         };
-        let y = at.y + side * (shape.half_height() + h + 4.0);
+        // The gap clears the ring of a focused process.
+        let y = at.y + side * (shape.half_height() + h + 8.0);
         // A process or a label may already be in that place. Then the timer moves further out, or to the other side.
         let places = [y, y + side * 24.0, 2.0 * at.y - y].map(|y| Area {
             at: Point { y, ..at },

@@ -8,7 +8,6 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page, TimeAction};
 use crate::app::widgets::buttons::{first_click, plain_button, press, press_all};
 use crate::base::{t, tp};
 use crate::history::Run;
-use crate::protocol::Invariant;
 use crate::view::conflict::conflict;
 
 /// Draws the card, if two values are chosen at the shown moment.
@@ -52,10 +51,8 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         Some(cause) => cause.sentence,
         None => tp!("Both {first} and {second} have a quorum of votes."),
     };
-    let failure = run.cluster().failure(Invariant::Agreement);
-    let is_new = failure.is_some_and(|failure| failure.at == run.cluster().now());
     Some(html! {
-        <div class={classes!("conflict", is_new.then_some("new"))}>
+        <div class="conflict">
             <p><strong>{ heading }</strong>{ " " }{ look.phrase(&sentence) }</p>
             <div>{ visit }{ fix }</div>
         </div>
