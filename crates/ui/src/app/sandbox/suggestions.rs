@@ -11,14 +11,17 @@ use crate::app::widgets::buttons::{first_click, plain_button, press};
 pub fn suggestions(dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
     let offer = |(label, action): (String, Action)| {
         // The button is about to disappear. Focus the next step of building a cluster, or else Play.
-        let next = match action {
-            Action::Cluster(ClusterAction::Add(..)) => {
-                ".value-fields .vacant input, .status button:not(.asks), .controls .primary"
-            }
-            _ => ".controls .primary, .bar .primary, .walk .next",
+        let is_addition = matches!(action, Action::Cluster(ClusterAction::Add(..)));
+        let onclick = press(dispatch, action);
+        // Users add several processes with a burst of clicks.
+        let onclick = if is_addition {
+            onclick.reform(focusing(
+                ".value-fields .vacant input, .status button:not(.asks), .controls .primary",
+            ))
+        } else {
+            first_click(onclick.reform(focusing(".controls .primary, .bar .primary, .walk .next")))
         };
-        let onclick = press(dispatch, action).reform(focusing(next));
-        plain_button(label.into(), first_click(onclick))
+        plain_button(label.into(), onclick)
     };
     moves.into_iter().map(offer).collect()
 }

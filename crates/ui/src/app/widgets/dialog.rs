@@ -157,10 +157,11 @@ fn WithButton(props: &WithButtonProps) -> Html {
     use_modal(dialog, props.content.is_some(), &node, &button, &opener);
     let closes = press(&props.dispatch, close(dialog));
     let (pressed, shown) = (button.clone(), node.clone());
-    let onclick = sender(&props.dispatch, move |_| {
+    // A second click would land outside the dialog, and close it.
+    let onclick = first_click(sender(&props.dispatch, move |_| {
         opener.replace(pressed.cast());
         Some(open(dialog))
-    });
+    }));
     let onclose = sender(&props.dispatch, move |_| {
         // The browser queues this event, so the dialog may be open again by now. In that case leave it open.
         let is_open = shown.cast().is_some_and(|it: HtmlDialogElement| it.open());
