@@ -214,20 +214,27 @@ fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
 fn a_failing_run_continues_the_users_own_where_that_is_enough() {
     let (process, amnesia) = (duel().id("Q"), paxos_sim::base::Amnesia::NONE);
     let (groups, crash) = (vec![vec![process]], Command::Crash { process, amnesia });
-    for (faults, notice) in [
-        (vec![Command::Partition { groups }], "The network heals."),
-        (vec![crash.clone()], "Q restarts."),
-        (vec![crash, Command::Restart { process }], "proposes again."),
+    let insists = Mutation::OwnValueAlways;
+    for (bug, faults, notice) in [
+        (
+            insists,
+            vec![Command::Partition { groups }],
+            "The network heals.",
+        ),
+        (insists, vec![crash.clone()], "Q restarts."),
+        (
+            insists,
+            vec![crash, Command::Restart { process }],
+            "proposes again.",
+        ),
+        (Mutation::Amnesia, vec![], "acceptors crash and restart."),
     ] {
         let mut user = duel();
         user.play();
         for fault in faults {
             user.edit(ClusterAction::Do(fault));
         }
-        user.edit(ClusterAction::SetMutation(
-            Mutation::OwnValueAlways.into(),
-            true,
-        ));
+        user.edit(ClusterAction::SetMutation(bug.into(), true));
         let run = user.run().id();
         user.edit(ClusterAction::FindFailure);
         assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));

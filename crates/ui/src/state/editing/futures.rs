@@ -10,16 +10,21 @@ use crate::base::t;
 use crate::history::{BranchId, Run, RunId};
 use crate::protocol::Invariant;
 use crate::scenario::limits::STORY_EVENTS;
-use crate::simulation::{Command, shorten_value};
+use crate::simulation::{Command, Millis, shorten_value};
+use crate::state::editing::cluster::crash;
 use crate::state::features::Future;
 use crate::state::{Mode, Page};
+
+/// The milliseconds between an added crash and its restart, and from there to the next command.
+const OUTAGE: u64 = 20;
 
 fn mark_of(run: &Run) -> (RunId, BranchId, usize) {
     (run.id(), run.branch().id(), run.commands().count())
 }
 
 /// Continues a run so that two values will be chosen. Until that is enough, the network heals, crashed processes
-/// restart, and one of the run's proposals is repeated after its end. Returns the run at the last of these commands.
+/// restart, and one of the run's proposals is repeated after its end. If crashes erase state, more and more acceptors
+/// crash and restart before that proposal. Returns the run at the last of these commands.
 fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
     let will_fail = |run: &BuiltInRun| {
         let end = run.played_ahead(STORY_EVENTS);
@@ -40,21 +45,36 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
             }
         }
     }
-    let run = run.played_ahead(STORY_EVENTS);
+    let mut run = run.played_ahead(STORY_EVENTS);
     if run.next_due().is_some() {
         return None;
     }
-    let scripted = scenario.script.iter().map(|(_, command)| command);
-    for command in scripted.chain(run.commands().map(|(_, command)| command)) {
-        if matches!(command, Command::Propose { .. }) && run.cluster().check(command).is_ok() {
-            let mut continued = run.clone();
-            continued.apply(command.clone());
-            if will_fail(&continued) {
-                return Some(continued);
+    let setup = &scenario.setup;
+    let forgets = !setup
+        .mutations
+        .amnesia()
+        .or(setup.log_mutations.amnesia())
+        .is_none();
+    let mut forgetful = setup
+        .ids()
+        .filter(|&id| forgets && setup.spec(id).roles.acceptor);
+    loop {
+        let scripted = scenario.script.iter().map(|(_, command)| command);
+        for command in scripted.chain(run.commands().map(|(_, command)| command)) {
+            if matches!(command, Command::Propose { .. }) && run.cluster().check(command).is_ok() {
+                let mut continued = run.clone();
+                continued.apply(command.clone());
+                if will_fail(&continued) {
+                    return Some(continued);
+                }
             }
         }
+        let process = forgetful.find(|&id| run.cluster().check(&crash(id)).is_ok())?;
+        for command in [crash(process), Command::Restart { process }] {
+            run.apply(command);
+            run.run_until(Millis(run.cursor().time.0 + OUTAGE));
+        }
     }
-    None
 }
 
 impl Page {
@@ -107,9 +127,21 @@ impl Page {
         };
         let given = self.run().commands().count();
         let mut notice = String::from(t!("The run goes on until the bug shows."));
-        for (_, command) in found.commands().skip(given) {
+        let added = || found.commands().skip(given).map(|(_, command)| command);
+        let count = added()
+            .filter(|command| matches!(command, Command::Crash { .. }))
+            .count();
+        let mut has_crashed = false;
+        for command in added() {
             let name = |id| found.scenario().setup.spec(id).shown();
             let sentence = match *command {
+                // One sentence stands for all crashes, and for their restarts.
+                Command::Crash { .. } | Command::Restart { .. } if has_crashed => continue,
+                Command::Crash { .. } => {
+                    has_crashed = true;
+                    t!("{count} acceptor crashes and restarts."
+                        | "{count} acceptors crash and restart.")
+                }
                 Command::Restart { process } => t!("{name} restarts.", name = name(process)),
                 Command::Propose { process, .. } => {
                     t!("{name} proposes again.", name = name(process))

@@ -211,7 +211,9 @@ impl Caption<'_> {
                     (Some(slot), _) => {
                         tp!("{value} is chosen for slot {slot}, because {voters} voted for it.")
                     }
-                    _ => tp!("{value} is chosen, because the votes of {voters} make a quorum."),
+                    _ => tp!(
+                        "{value} is chosen, because the votes of {voters} already make a quorum."
+                    ),
                 }
             }
             Fact::BacksOff {
