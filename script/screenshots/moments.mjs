@@ -219,8 +219,9 @@ const testMe = answers => async visit => {
     if (given > 0) await visit.click('Next', dialog);
     await visit.until(dialog.locator('.unanswered'), 100);
     await dialog.locator('.answers button').first().click({ force: true });
+    // A phone ignores a Next that follows the last one as fast as a double tap.
+    await visit.wait(500);
   }
-  await visit.wait(500);
 };
 
 /** @type {[name: string, screens: (Screen | `${Screen}-dark`)[], reach: (visit: Visit) => Promise<void>][]} */
