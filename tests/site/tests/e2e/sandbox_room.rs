@@ -87,6 +87,28 @@ fn the_diagram_labels_a_choice_only_after_it_has_happened() {
     });
 }
 
+/// Imitates a touch screen whose clock stands still, so that all taps are one burst until `tapTime` changes.
+const ONE_BURST: &str = "window.matchMedia = query => ({ matches: query.includes('coarse') });
+    window.tapTime = Date.now() + 1000; Date.now = () => tapTime; return null";
+
+#[test]
+fn a_single_tap_in_a_dialog_is_no_burst() {
+    browser_test(async |page| {
+        page.open("?test=1").await;
+        wait_for_js(
+            &page,
+            "a question has the focus",
+            "document.activeElement.matches('.prompt-text')",
+        )
+        .await;
+        page.press_key("1").await;
+        page.eval::<()>(ONE_BURST).await;
+        page.click_button("Next").await;
+        let is_second = "document.querySelector('.test-progress').textContent.includes('2 of 10')";
+        wait_for_js(&page, "the second question is shown", is_second).await;
+    });
+}
+
 #[test]
 fn a_second_tap_does_not_press_the_button_that_replaces_the_first() {
     browser_test(async |page| {
@@ -97,10 +119,7 @@ fn a_second_tap_does_not_press_the_button_that_replaces_the_first() {
         let switch = page.center_of("[data-rule=own-value-always] input").await;
         page.tap(Pointer::Mouse, switch).await;
         page.button("Skip to the failure").await;
-        // On a touch screen whose clock stands still, all taps are one burst.
-        let touch = "window.matchMedia = query => ({ matches: query.includes('coarse') });
-            window.tapTime = Date.now() + 1000; Date.now = () => tapTime; return null";
-        page.eval::<()>(touch).await;
+        page.eval::<()>(ONE_BURST).await;
         page.click_button("Skip to the failure").await;
         page.click_button("Remove the bug").await;
         assert!(page.has_button("Go to the cause").await);

@@ -167,7 +167,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
         let is_open = shown.cast().is_some_and(|it: HtmlDialogElement| it.open());
         (!is_open).then_some(close(dialog))
     });
-    let onmousedown = first_click(outside(closes.clone()));
+    let onmousedown = outside(first_click(closes.clone()));
     let heading = format!("{class}-title");
     html! {
         <>
