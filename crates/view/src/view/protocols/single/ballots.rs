@@ -329,7 +329,12 @@ impl Tabulator<Any> for Ballots {
                 shown.push(index);
             }
         }
-        shown.sort_unstable_by_key(|&index| (all[index].ballot, index));
+        // The sort is stable, so attempts with the same ballot keep their order.
+        shown = Vec::from_iter((0..all.len()).filter(|index| shown.contains(index)));
+        shown.sort_by_cached_key(|&index| {
+            let Ballot { round, proposer } = all[index].ballot;
+            (u64::from(round.0), u64::from(proposer.0))
+        });
         let source = source.filter(|it| shown.contains(&it.attempt));
         let row = |id: ProcessId| {
             let process = cluster.process(id)?;
