@@ -66,6 +66,8 @@ const midDuel = async (/** @type {Visit} */ visit) => {
   await visit.play(0);
   const slider = visit.page.getByRole('slider', { name: 'Position' });
   for (let round = 0; round < 300 && Number(await slider.inputValue()) < 120; round += 1) await visit.wait(100);
+  // The caption follows the picture within a fifth of a second.
+  await visit.wait(200);
 };
 
 /** @param {Visit} visit */

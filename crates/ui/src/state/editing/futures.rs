@@ -126,7 +126,7 @@ impl Page {
             return;
         };
         let given = self.run().commands().count();
-        let mut notice = String::from(t!("The run goes on until the bug shows."));
+        let mut notice = String::from(t!("The run goes on."));
         let added = || found.commands().skip(given).map(|(_, command)| command);
         let count = added()
             .filter(|command| matches!(command, Command::Crash { .. }))

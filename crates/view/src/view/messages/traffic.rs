@@ -32,15 +32,15 @@ pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
 }
 
 /// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy. A
-/// wider label has priority, because it carries a value. A label hides other messages only if its group has no better
-/// one, and a copy's label never hides a message that has no copy.
+/// wider label has priority, because it carries a value. Unless the stage is busy, a label hides only its own copies,
+/// and only if its group has no better one.
 #[doc(hidden)]
 pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let stages: &[&[Round]] = if labels.len() > MAX_WITH_REPEATS {
         &[&[Round::First]]
     } else {
         &[
-            &[Round::FirstInClear, Round::First],
+            &[Round::FirstInClear, Round::FirstOverCopies],
             &[Round::RepeatInClear],
         ]
     };
@@ -54,6 +54,8 @@ pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
 enum Round {
     /// Shows one label of each group, if it is in the clear.
     FirstInClear,
+    /// Shows one label of each group, if it hides only its own copies.
+    FirstOverCopies,
     /// Shows one label of each group.
     First,
     /// Shows any label that is in the clear.
@@ -73,12 +75,6 @@ fn show(
     order.sort_by_cached_key(|(_, label)| {
         u64::MAX - 2 * u64::from(rank(label)) - u64::from(label.shown)
     });
-    let is_lone = |label: &Label| labels.iter().filter(|it| it.group == label.group).count() == 1;
-    let mut lone = Vec::new();
-    // Only a stage with room for repeated labels has room to spare them.
-    if stages.contains(&&[Round::RepeatInClear][..]) {
-        lone.extend(order.iter().copied().filter(|(_, label)| is_lone(label)));
-    }
     let mut passes = Vec::new();
     for &rounds in stages {
         for peers in order.chunk_by(|(_, one), (_, other)| rank(one) == rank(other)) {
@@ -98,23 +94,20 @@ fn show(
             let allows = |(_, other): &(usize, Label)| {
                 (repeats || other.group != label.group) && wide.covers(&other.area) == 0.0
             };
-            let hides = |&(other, Label { area, .. }): &(usize, &Label)| {
+            let hides = |&(other, Label { area, group, .. }): &(usize, &Label)| {
                 let marker = Area {
                     w: clearance,
                     h: clearance,
                     ..*area
                 };
-                other != index && label.area.covers(&marker) > 0.0
-            };
-            let spared = match round {
-                Round::First if lone.iter().any(|&(other, _)| other == index) => &[][..],
-                Round::First => &lone,
-                Round::FirstInClear | Round::RepeatInClear => &order,
+                let stands_for_it =
+                    other == index || round == Round::FirstOverCopies && *group == label.group;
+                !stands_for_it && label.area.covers(&marker) > 0.0
             };
             if label.area.is_inside(size)
                 && chosen.iter().all(allows)
                 && taken.iter().all(is_clear)
-                && !spared.iter().any(hides)
+                && (round == Round::First || !order.iter().any(hides))
             {
                 chosen.push((index, *label));
             }
@@ -157,13 +150,14 @@ mod tests {
     }
 
     #[test]
-    fn the_label_of_a_copy_does_not_hide_a_lone_message() {
+    fn a_label_hides_no_message_of_another_group() {
+        assert_eq!(shown(&[(0, 200.0, 70.0), (1, 260.0, 40.0)]), [false, true]);
         let messages = [(0, 200.0, 50.0), (0, 160.0, 50.0), (1, 235.0, 30.0)];
         assert_eq!(shown(&messages), [false, true, false]);
     }
 
     #[test]
     fn a_label_with_a_value_wins_over_a_narrow_one_in_the_clear() {
-        assert_eq!(shown(&[(0, 200.0, 70.0), (1, 260.0, 40.0)]), [true, false]);
+        assert_eq!(shown(&[(1, 300.0, 40.0), (0, 200.0, 70.0)]), [false, true]);
     }
 }
