@@ -186,7 +186,11 @@ impl<'a> Inquiry<'a> {
             self.promise(acceptor, ballot, end)
         });
         let promises = Vec::from_iter(promises);
-        let reports = promises.iter().filter_map(|it| Some((it, it.report?)));
+        // Among equal votes, name the first acceptor, as the stage and the ballot table do.
+        let reports = promises
+            .iter()
+            .rev()
+            .filter_map(|it| Some((it, it.report?)));
         let highest = reports.max_by_key(|(_, vote)| (vote.ballot, vote.value == proposed.value));
         if let Some((promise, vote)) = highest
             && vote.ballot >= self.chosen.ballot
