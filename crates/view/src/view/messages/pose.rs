@@ -251,20 +251,22 @@ impl Layout<'_> {
     }
 }
 
-/// Returns the path of a label of this half size. Its tail starts where the marker starts, and its head ends where the
-/// marker ends, so it can be shown all the way without covering either process.
-pub(crate) fn label_way(Way { start, end }: Way, (w, h): (f64, f64)) -> Way {
-    let inset = |distance: f64, half: f64| within(0.42 * distance, SIGN - half, half - SIGN);
-    let (dx, dy) = (inset(end.x - start.x, w), inset(end.y - start.y, h));
+/// Returns the path of a label of this half size, which is a part of its link. In the link's main direction, its tail
+/// starts where the marker starts, and its head ends where the marker ends, so that it covers neither process.
+pub(crate) fn label_way(way: Way, (w, h): (f64, f64)) -> Way {
+    let (across, down) = (
+        (way.end.x - way.start.x).abs(),
+        (way.end.y - way.start.y).abs(),
+    );
+    let (half, distance) = if across > down {
+        (w, across)
+    } else {
+        (h, down)
+    };
+    let inset = within((half - SIGN) / distance.max(1e-9), 0.0, 0.42);
     Way {
-        start: Point {
-            x: start.x + dx,
-            y: start.y + dy,
-        },
-        end: Point {
-            x: end.x - dx,
-            y: end.y - dy,
-        },
+        start: way.at(inset),
+        end: way.at(1.0 - inset),
     }
 }
 
@@ -277,17 +279,43 @@ pub(crate) fn direction(Way { start, end }: Way) -> (f64, f64) {
 
 /// Returns where the arrowhead starts, from the center of a message with these half sizes and this direction.
 pub(crate) fn arrowhead_base((w, h): (f64, f64), (dx, dy): (f64, f64)) -> (f64, f64) {
-    // On a wide label the arrowhead is at the end, unless the path is steep.
-    let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
-    match w > h && dx.abs() > 0.6 {
-        true => (w.copysign(dx) - dx, h * dy),
-        false => (dx * reach, dy * reach),
-    }
+    // It starts where the link leaves the label. A marker is round.
+    let reach = if w > h {
+        (w / dx.abs()).min((h + 1.0) / dy.abs())
+    } else {
+        (h + 1.0) / dx.abs().max(dy.abs()).max(0.8)
+    };
+    (dx * reach, dy * reach)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_label_and_its_arrowhead_stay_on_their_link() {
+        for (x, y) in [(150.0, 220.0), (-300.0, 200.0), (400.0, 0.0), (0.0, -200.0)] {
+            let way = Way {
+                start: Point { x: 0.0, y: 0.0 },
+                end: Point { x, y },
+            };
+            let half = (70.0, 13.0);
+            let (dx, dy) = arrowhead_base(half, direction(way));
+            for share in [0.0, 0.3, 1.0] {
+                let at = label_way(way, half).at(share);
+                for point in [
+                    at,
+                    Point {
+                        x: at.x + dx,
+                        y: at.y + dy,
+                    },
+                ] {
+                    let aside = (point.x * y - point.y * x).abs() / length(x, y);
+                    assert!(aside < 0.01, "{point:?} is {aside} px beside {way:?}");
+                }
+            }
+        }
+    }
 
     #[test]
     fn a_copy_does_not_slide_far_for_a_repeated_label() {
