@@ -238,6 +238,7 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
         let run = user.run().id();
         user.edit(ClusterAction::FindFailure);
         assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));
+        assert_eq!(user.run().commands_done(), 0);
         assert_eq!(
             user.page.time.instant.get(),
             user.run().cursor().time.0 as f64

@@ -54,10 +54,13 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
     };
     html! {
         <>
-            { part(0).trunk() }
             if rails.futures.is_some() {
                 { part(0).future() }
                 { part(1).future() }
+            }
+            // The trunk comes later, so that messages that leave it pass under its labels.
+            { part(0).trunk() }
+            if rails.futures.is_some() {
                 { fork(comparison, rails, &orders[0]) }
             }
         </>

@@ -126,7 +126,7 @@ impl Page {
             return;
         };
         let given = self.run().commands().count();
-        let mut notice = String::from(t!("The run goes on."));
+        let mut notice = String::new();
         let added = || found.commands().skip(given).map(|(_, command)| command);
         let count = added()
             .filter(|command| matches!(command, Command::Crash { .. }))
@@ -150,8 +150,14 @@ impl Page {
             };
             add_sentence(&mut notice, &sentence);
         }
+        let first = found.commands().nth(given).map(|(at, _)| at);
         self.play_instead(found);
         self.group_commands_since(given);
+        // Play from the first added command, so that the user sees what leads to the failure.
+        if let Some(first) = first {
+            self.session.borrow_mut().run_mut().seek_to(first);
+            self.sync_clock();
+        }
         self.notify(notice);
     }
 

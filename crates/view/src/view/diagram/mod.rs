@@ -110,7 +110,7 @@ impl Sign {
             Sign::Restart => ("restart", "M0 5V-5M-4-1L0-5L4-1"),
             Sign::Chosen => ("chosen", "M0-8L8 0L0 8L-8 0Z"),
             Sign::Learned => ("learned", "M-5 0L-1 4L6-5"),
-            Sign::Violated => ("violated", "M0-6V2M0 5V6"),
+            Sign::Violated => ("violated", "M0 2V10M0 13V14"),
         }
     }
 }

@@ -62,6 +62,8 @@ const END_MARGIN: f64 = 0.08;
 const GAP: f64 = 5.0;
 /// Half the length of an arrowhead, in pixels.
 const ARROWHEAD: f64 = 5.5;
+/// The distance from an arrowhead's axis to its corners, in pixels.
+const ARROWHEAD_CORNER: f64 = 4.2;
 
 /// With more messages than this, markers are not moved aside for a label.
 const MAX_TO_REARRANGE: usize = 20;
@@ -279,9 +281,9 @@ pub(crate) fn direction(Way { start, end }: Way) -> (f64, f64) {
 
 /// Returns where the arrowhead starts, from the center of a message with these half sizes and this direction.
 pub(crate) fn arrowhead_base((w, h): (f64, f64), (dx, dy): (f64, f64)) -> (f64, f64) {
-    // It starts where the link leaves the label. A marker is round.
+    // It starts where both of its corners have left the label. A marker is round.
     let reach = if w > h {
-        (w / dx.abs()).min((h + 1.0) / dy.abs())
+        (w / dx.abs()).min((h + 1.0 + ARROWHEAD_CORNER * dx.abs()) / dy.abs())
     } else {
         (h + 1.0) / dx.abs().max(dy.abs()).max(0.8)
     };

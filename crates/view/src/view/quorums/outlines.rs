@@ -175,7 +175,7 @@ fn half_ring(figure: (Point, Shape), gap: f64, side: f64) -> String {
 pub(crate) fn label(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String {
     let value = match quorum.value {
         Some(value) if quorum.chosen => names.value_text(value),
-        _ => return progress_text(names, quorum),
+        _ => return progress_text(names, quorum, frame),
     };
     if quorum.ballot.is_none() {
         return t!("{value} is chosen");
@@ -329,21 +329,20 @@ fn is_stuck(names: &Names, quorum: &PartialQuorum) -> bool {
 }
 
 /// Returns the label of a quorum that has not chosen a value, such as "1.P awaits 1 vote".
-fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
+fn progress_text(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String {
     // Without ballots, the value identifies the quorum.
     let ballot = match quorum.value.filter(|_| quorum.ballot.is_none()) {
         Some(value) => names.value_text(value),
         None => names.ballot_text(quorum.ballot),
     };
+    let (have, need) = (quorum.have, quorum.need);
     match (quorum.kind, quorum.missing()) {
         (QuorumKind::Promise, 0) => t!("{ballot}: quorum of promises"),
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
+        // On a phone, a longer label would reach to other processes.
+        (QuorumKind::Promise, _) if frame.compact() => t!("{ballot}: {have} of {need} promises"),
         // The table counts the promises that were sent, so say which ones count here.
-        (QuorumKind::Promise, _) => t!(
-            "{ballot}: {have} of {need} promises arrived",
-            have = quorum.have,
-            need = quorum.need
-        ),
+        (QuorumKind::Promise, _) => t!("{ballot}: {have} of {need} promises arrived"),
         (QuorumKind::Vote, _) if is_stuck(names, quorum) => t!("{ballot} cannot win"),
         (QuorumKind::Vote, count) => {
             t!("{ballot} awaits {count} vote" | "{ballot} awaits {count} votes")

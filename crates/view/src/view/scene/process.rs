@@ -186,6 +186,8 @@ fn halo(figure: &Figure) -> Element {
     let shape = match figure.options.shape {
         Shape::Circle(r) if figure.frame.has_ring() => Shape::Circle(r + TIMER_GAP + 4.0),
         Shape::Circle(r) => Shape::Circle(r + 7.0),
+        // Tall cards stand close together.
+        Shape::Box(w, h) if h > w => Shape::Box(w + 4.0, h + 4.0),
         Shape::Box(w, h) => Shape::Box(w + 7.0, h + 7.0),
         // Moving a diamond's sides out by 7 pixels moves its corners by 7 × √2.
         Shape::Diamond(half) => Shape::Diamond(half + 9.8),
