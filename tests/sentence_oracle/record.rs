@@ -498,6 +498,10 @@ impl Record {
     fn restart(&self, who: ProcessId, names: &Names) -> String {
         let (before, after) = self.storage[&who];
         let name = names.name(who);
+        let forgets = !self.mutations.amnesia().is_none() && self.acceptors.contains(&who);
+        if forgets && before == Stored::default() {
+            return format!("{name} restarts. It had no promise or vote to forget");
+        }
         if !has_lost_state(before, after) {
             return format!("{name} restarts from its stored state");
         }

@@ -2,7 +2,8 @@
 //! ballot in round 2, written 2.P, and `by_hand` means that the user caused an event.
 
 use paxos_playground::protocol::single::{
-    Acceptor, AcceptorStep, Amnesia, Invariant, Kind, Message, ProposerStep, Report, ValueSource,
+    Acceptor, AcceptorStep, Amnesia, Invariant, Kind, Message, Mutation, Mutations, ProposerStep,
+    Report, ValueSource,
 };
 use paxos_playground::protocol::{AnyStep, Unfinished, single};
 use paxos_playground::simulation::{
@@ -10,7 +11,7 @@ use paxos_playground::simulation::{
     Selector, Stored,
 };
 
-use super::{A, B, HELLO, P, WORLD, assert_sentences, envelope, n, vote};
+use super::{A, B, HELLO, P, WORLD, assert_sentences, assert_sentences_with, envelope, n, vote};
 
 const FIRST: Selector = Selector::Nth(Nth {
     kind: Kind::Accept,
@@ -205,6 +206,22 @@ fn crashes_and_restarts_say_what_was_lost_and_what_remains() {
         let [did, came_back] = crash(lost, before);
         assert_sentences(vec![(did, crashed), (came_back, restarted)]);
     }
+}
+
+#[test]
+fn a_restart_does_not_cite_stored_state_that_a_bug_would_have_erased() {
+    let restarted = |process| Fact::Restarted {
+        process,
+        stored: Stored::default(),
+    };
+    let sentences = vec![
+        (
+            restarted(A),
+            "A restarts. It had no promise or vote to forget",
+        ),
+        (restarted(P), "P restarts from its stored state"),
+    ];
+    assert_sentences_with(Mutations::of([Mutation::Amnesia]), sentences);
 }
 
 #[test]

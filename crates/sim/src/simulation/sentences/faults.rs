@@ -251,6 +251,10 @@ impl<P: Protocol> Names<'_, P> {
         if !P::has_storage(self.cluster.config()) {
             return tp!("{me} restarts from its initial state");
         }
+        let forgets = !self.setup.amnesia().is_none() && self.cluster.roles(process).acceptor;
+        if forgets && stored.before == Durable::default() {
+            return tp!("{me} restarts. It had no promise or vote to forget");
+        }
         if stored.is_unharmed() {
             return tp!("{me} restarts from its stored state");
         }

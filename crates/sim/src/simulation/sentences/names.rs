@@ -22,7 +22,7 @@ pub fn shorten_value(value: &str) -> String {
 
 /// Formats the processes, ballots, values and events of one run for display.
 pub struct Names<'a, P: Protocol = Any> {
-    setup: &'a Setup,
+    pub(super) setup: &'a Setup,
     pub(super) cluster: &'a Cluster<P>,
     /// The same cluster, if it runs a built-in protocol. Only then can `result_text` look up the result that a server's
     /// reply to a client carries.

@@ -50,11 +50,7 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
         return None;
     }
     let setup = &scenario.setup;
-    let forgets = !setup
-        .mutations
-        .amnesia()
-        .or(setup.log_mutations.amnesia())
-        .is_none();
+    let forgets = !setup.amnesia().is_none();
     let mut forgetful = setup
         .ids()
         .filter(|&id| forgets && setup.spec(id).roles.acceptor);
