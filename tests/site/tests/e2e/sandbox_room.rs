@@ -1,6 +1,6 @@
 //! Tests that the sandbox's controls have room, and leave the cluster in sight.
 
-use site_tests::{Pointer, browser_test};
+use site_tests::{Pointer, browser_test, key};
 
 use crate::canvas::open_sandbox;
 use crate::live_cluster::wait_for_js;
@@ -50,6 +50,20 @@ fn the_bar_of_a_selected_acceptor_hides_no_other_acceptor_or_proposer() {
             )
             .await;
         assert_eq!(hidden, [""; 0]);
+    });
+}
+
+#[test]
+fn the_stage_shows_its_focus_only_to_users_of_tab() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        let outline = "const stage = document.querySelector('svg.stage');
+            stage.focus();
+            return getComputedStyle(stage).outlineStyle";
+        page.press_key(key::ESCAPE).await;
+        assert_eq!(page.eval::<String>(outline).await, "none");
+        page.press_key(key::TAB).await;
+        assert_eq!(page.eval::<String>(outline).await, "solid");
     });
 }
 

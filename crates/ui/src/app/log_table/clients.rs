@@ -104,8 +104,14 @@ fn operation_bar(
     let share =
         |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
     let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
-    let start = share(operation.last_asked);
     let end = share(operation.ended.unwrap_or(cluster.now()));
+    // The latest start of a bar that can hold this text.
+    let start_for = |text: &String| end - (width(text, 12.0) + 2.0) / (room - NAMES).max(1.0);
+    let (asked, mut start) = (share(operation.asked), share(operation.last_asked));
+    if operation.answer.is_some() {
+        // A short last attempt reaches back over the earlier ones, so that its result fits.
+        start = start.min(start_for(&outcome(operation))).max(asked);
+    }
     let state = match (operation.answer, operation.ended) {
         _ if ledger.conflict.contains(&index) => "conflict",
         (Some(_), _) => "answered",
@@ -113,7 +119,7 @@ fn operation_bar(
         (None, None) => "pending",
     };
     let whole = describe(run, operation);
-    let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
+    let fits = |text: &String| start <= start_for(text);
     // A read often returns the same number as the operation before it. Its short label therefore says “get”, so that it
     // does not look like a repeated command.
     let is_read = whole.starts_with("get ");
@@ -135,7 +141,7 @@ fn operation_bar(
     html! {
         <g key={index} class={classes!(state, is_read.then_some("read"))}>
             <title>{ t!("{operation}, sent at {time}", operation = whole, time = cluster.moment(operation.asked)) }</title>
-            <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
+            <line x1={percent(asked)} x2={percent(start)} y1="50%" y2="50%" />
             <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="6" />
             <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
         </g>

@@ -13,7 +13,7 @@ use crate::base::mark;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use crate::app::browser::dom::{closest, find, has_focus, listen};
+use crate::app::browser::dom::{closest, find, has_focus, listen, set_on_root};
 use crate::app::browser::focus::{
     VALUE_FIELD, after_rendering, focus_neighbor, focus_new, focus_soon, focus_stage, start_typing,
 };
@@ -127,6 +127,10 @@ fn redirect_typing(event: &KeyboardEvent) {
 
 /// Handles a key press that has reached the body.
 fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
+    if event.key() == "Tab" {
+        // From now on, the stage too shows when it has the focus.
+        set_on_root("data-tabbed", Some(""));
+    }
     let inside = |selector: &str| closest(event, selector).is_some();
     let command = event.ctrl_key() || event.meta_key();
     // Alt combinations belong to the browser and the system, and keys in a field or a dialog belong to that element.
