@@ -385,3 +385,16 @@ fn an_interruption_keeps_the_labels_that_playback_showed() {
         assert_eq!(labeled, moment.labeled);
     }
 }
+
+#[test]
+fn a_cause_names_every_forgetful_acceptor_that_the_proposer_heard_from() {
+    let mut user = duel();
+    user.play();
+    user.edit(ClusterAction::SetMutation(Mutation::Amnesia.into(), true));
+    user.edit(ClusterAction::FindFailure);
+    user.settle();
+    let run = user.run();
+    let names = Names::new(&run.scenario().setup, run.cluster());
+    let cause = conflict(&run, &names).unwrap().cause.unwrap().sentence;
+    assert!(cause.to_string().contains("forgot their votes"), "{cause}");
+}

@@ -68,6 +68,21 @@ fn the_stage_shows_its_focus_only_to_users_of_tab() {
 }
 
 #[test]
+fn the_arrow_keys_step_through_a_run_without_notes() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.step().await;
+        page.step().await;
+        let time = "document.querySelector('.position').valueAsNumber";
+        let start: f64 = page.eval(&format!("return {time}")).await;
+        page.press_key(key::RIGHT).await;
+        wait_for_js(&page, "time has passed", &format!("{time} > {start}")).await;
+        page.press_key(key::LEFT).await;
+        wait_for_js(&page, "the step is undone", &format!("{time} == {start}")).await;
+    });
+}
+
+#[test]
 fn a_new_cluster_does_not_start_behind_a_phones_sheet() {
     browser_test(async |page| {
         open_sandbox(&page, (390, 844), "Let me build").await;

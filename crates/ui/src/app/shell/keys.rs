@@ -32,7 +32,10 @@ use crate::view::address::Controls;
 /// The keys and their meanings, for the Help dialog.
 pub const KEYS: [(&str, &str); 20] = [
     (mark!("Space"), mark!("play, pause, or continue a lesson")),
-    (mark!(". and ,"), mark!("one step forward, one step back")),
+    (
+        mark!(". and ,"),
+        mark!("one step forward, one step back; without notes also → and ←"),
+    ),
     ("Home, End", mark!("jump to the start or the end")),
     (mark!("< and >"), mark!("slower, faster")),
     (
@@ -176,6 +179,10 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         event.prevent_default();
         return focus_neighbor(next_actions::BUTTONS, key == "]");
     }
+    // The arrows step only if they cannot scroll the focused element instead.
+    if key.starts_with("Arrow") && !page.shows_notes() && inside("[tabindex='0']:not(.stage *)") {
+        return;
+    }
     let Some(action) = action_for_key(&page, &key) else {
         return;
     };
@@ -253,8 +260,6 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
             CoursePosition::of(run)?.action()
         }
         " " => Action::Time(TimeAction::Play),
-        "." => Action::Time(TimeAction::Step),
-        "," => Action::Time(TimeAction::StepBack),
         "Home" => Action::Time(TimeAction::Seek(crate::simulation::Millis(0))),
         "End" => Action::Time(to_end(page, run)),
         "<" => set_speed(*SPEEDS.iter().rfind(|&&speed| speed < page.time.speed)?),
@@ -265,6 +270,8 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "ArrowLeft" | "ArrowRight" if page.teaching.presents => return None,
         "ArrowRight" if page.shows_notes() => Action::Lesson(LessonAction::Next),
         "ArrowLeft" if page.shows_notes() => Action::Lesson(LessonAction::Back),
+        "." | "ArrowRight" => Action::Time(TimeAction::Step),
+        "," | "ArrowLeft" => Action::Time(TimeAction::StepBack),
         "u" => history(HistoryAction::Undo)?,
         "r" => history(HistoryAction::Redo)?,
         "o" => add(Roles::PROPOSER),

@@ -122,7 +122,7 @@ impl Page {
             return;
         };
         let given = self.run().commands().count();
-        let mut notice = String::new();
+        let mut notice = String::from(t!("Steps were added to your run."));
         let added = || found.commands().skip(given).map(|(_, command)| command);
         let count = added()
             .filter(|command| matches!(command, Command::Crash { .. }))

@@ -205,7 +205,7 @@ impl<'a> Inquiry<'a> {
                 old = names.ballot(promise.ballot),
                 ballot = names.ballot(proposed.ballot)
             ))),
-            Some(promise) => self.unreported(promise),
+            Some(promise) => self.unreported(promise, &promises),
             None => self.missed_voters(end, quorum),
         }
     }
@@ -271,31 +271,47 @@ impl<'a> Inquiry<'a> {
         )))
     }
 
-    /// Explains why one of the voters gave a promise that does not report the chosen vote.
-    fn unreported(&self, promise: &Promise) -> Option<Cause> {
+    /// Returns what an acceptor did between its chosen vote and this promise that made it lose the vote, if anything.
+    fn loss_before(&self, promise: &Promise) -> Option<&'a Record<'a>> {
+        let acceptor = promise.record.actor;
+        let chosen = self.vote(acceptor, self.chosen)?;
+        let between = self.by(acceptor, promise.record.event).rev();
+        let mut between = between.take_while(|record| record.event > chosen.event);
+        between.find(|record| match record.act {
+            Act::Crashed(lost) => lost.vote && promise.report.is_none(),
+            Act::Voted { vote, .. } => Some(vote) == promise.report,
+            _ => false,
+        })
+    }
+
+    /// Explains why one of the voters gave a promise that does not report the chosen vote. `all` are the promises that
+    /// were counted with it.
+    fn unreported(&self, promise: &Promise, all: &[Promise]) -> Option<Cause> {
         let (names, acceptor) = (self.names, promise.record.actor);
         let vote = self.vote(acceptor, self.chosen)?;
         if vote.event > promise.record.event {
             return self.broken_promise(promise, vote);
         }
         let (me, value) = (names.process(acceptor), names.value(self.chosen.value));
-        let between = self.by(acceptor, promise.record.event).rev();
-        let mut between = between.take_while(|record| record.event > vote.event);
-        let loss = between.find_map(|record| match record.act {
-            Act::Crashed(lost) if lost.vote && promise.report.is_none() => {
-                Some(record.blame(tp!("{me} crashed and forgot its vote for {value}.")))
-            }
-            Act::Voted { vote, .. } if Some(vote) == promise.report => Some(record.blame(tp!(
-                "{me} replaced its vote for {value} with one in the lower ballot {ballot}.",
-                ballot = names.ballot(vote.ballot)
-            ))),
-            _ => None,
-        });
-        Some(loss.unwrap_or_else(|| {
-            promise.record.blame(tp!(
+        let Some(loss) = self.loss_before(promise) else {
+            return Some(promise.record.blame(tp!(
                 "{me} promised {ballot} without reporting its vote for {value}.",
                 ballot = names.ballot(promise.ballot)
-            ))
+            )));
+        };
+        let losses = all.iter().filter_map(|it| self.loss_before(it));
+        let crashes = losses.filter(|it| matches!(it.act, Act::Crashed(_)));
+        let forgetful = ProcessSet::from_iter(crashes.map(|it| it.actor));
+        Some(loss.blame(match loss.act {
+            Act::Voted { vote, .. } => tp!(
+                "{me} replaced its vote for {value} with one in the lower ballot {ballot}.",
+                ballot = names.ballot(vote.ballot)
+            ),
+            _ if forgetful.len() == 1 => tp!("{me} crashed and forgot its vote for {value}."),
+            _ => tp!(
+                "{acceptors} crashed and forgot their votes for {value}.",
+                acceptors = names.list(&forgetful)
+            ),
         }))
     }
 
