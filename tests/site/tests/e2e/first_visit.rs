@@ -25,6 +25,22 @@ fn the_first_crash_keeps_the_votes_that_were_shown() {
 }
 
 #[test]
+fn every_card_on_the_front_page_follows_one_clock() {
+    browser_test(async |page| {
+        page.open_front_page().await;
+        let opacities = "const clock = document.querySelector('.idle.wide').getAnimations()[0];
+            const rows = [...document.querySelectorAll('#idle-card :is(.i-promise, .i-vote)')];
+            clock.pause();
+            return [1000, 2000, 6000].map(time => {
+                clock.currentTime = time;
+                return rows.map(row => getComputedStyle(row).opacity).join(' ');
+            })";
+        let opacities: Vec<String> = page.eval(opacities).await;
+        assert_eq!(opacities, ["0 0", "1 0", "1 1"]);
+    });
+}
+
+#[test]
 fn typing_goes_to_the_selected_proposer_and_to_the_name_field() {
     browser_test(async |page| {
         page.open_front_page().await;
