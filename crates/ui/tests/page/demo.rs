@@ -52,10 +52,10 @@ fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
 fn the_first_crash_happens_in_the_state_that_the_animation_shows() {
     // The animation takes 10 seconds, so a percent is 100 ms.
     let [promised, voted] = ["promised", "voted"].map(|name| {
-        let (_, rest) = include_str!("../../../../www/styles/front.css")
-            .split_once(&format!("@keyframes {name} {{ "))
+        let (before, _) = include_str!("../../../../www/styles/front.css")
+            .split_once(&format!("%, to {{ --{name}: 1;"))
             .unwrap();
-        100 * rest.split_once('%').unwrap().0.parse::<u32>().unwrap()
+        100 * before.rsplit_once(' ').unwrap().1.parse::<u32>().unwrap()
     });
     for elapsed in [0, promised - 1, promised, voted - 1, voted, 9_999] {
         let mut user = User::open("");
