@@ -38,7 +38,7 @@ fn clearance(figures: &[(Point, Shape)], (width, height): (f64, f64)) -> f64 {
 }
 
 #[test]
-fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
+fn both_quorums_of_two_chosen_values_have_a_label_with_a_spoke_to_each_member() {
     let run = run_until("why-promise", 60_000);
     for size in SIZES {
         let scene = scene(&run, size);
@@ -48,10 +48,9 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
                 all.retain(|element| has_class(element, class));
                 all
             };
-            let rings = attribute(own(Layer::Quorums, "members")[0], "d").unwrap();
-            // Each `M` in the path data starts a ring.
-            assert_eq!(rings.matches('M').count(), 2, "{size:?}");
-            assert_eq!(own(Layer::Tags, "seal").len(), 2, "{size:?}");
+            let spokes = attribute(own(Layer::Quorums, "members")[0], "d").unwrap();
+            // Each spoke is one curve.
+            assert_eq!(spokes.matches('C').count(), 2, "{size:?}");
             // A phone has no room for the ballot.
             let mut label = format!("{value} chosen");
             if !Frame::new(size.0, size.1).compact() {
@@ -59,13 +58,57 @@ fn both_quorums_of_two_chosen_values_have_rings_signs_and_a_label() {
             }
             assert_eq!(content(own(Layer::Tags, "tag")[0]), label, "{size:?}");
         }
-        // B is in both quorums, and neither of its signs hides the other.
-        let signs = with_class(&scene, Layer::Tags, "seal");
-        let center = |sign: &&Element| {
-            ["cx", "cy"].map(|name| attribute(&sign.children[0], name).unwrap().to_owned())
-        };
-        let centers = std::collections::BTreeSet::from_iter(signs.iter().map(center));
-        assert_eq!(centers.len(), 4, "{size:?}");
+        assert!(with_class(&scene, Layer::Tags, "seal").is_empty());
+    }
+}
+
+#[test]
+fn the_labels_of_two_chosen_values_cover_nothing() {
+    let processes = |names: &str, roles: &[&str]| {
+        let process = |id| serde_json::json!({ "id": id, "roles": roles });
+        Vec::from_iter(names.split_whitespace().map(process))
+    };
+    let apart = |acceptors| {
+        let proposers = processes("P Q", &["proposer"]);
+        [proposers, processes(acceptors, &["acceptor"])].concat()
+    };
+    let servers = processes("P Q R S T", &["proposer", "acceptor", "learner"]);
+    for all in [
+        apart("A"),
+        apart("A B C"),
+        apart("A B C D E"),
+        apart("A B C D E F G H J"),
+        servers,
+    ] {
+        let file = serde_json::json!({
+            "version": 1, "processes": all, "rules": { "break": ["own-value-always"] },
+            "script": [
+                { "at": 0, "do": "propose", "process": "P", "value": "pizza" },
+                { "at": 400, "do": "propose", "process": "Q", "value": "sushi" },
+            ],
+        });
+        let scenario = Scenario::from_json(&file.to_string()).unwrap();
+        let mut run = Run::new(Arc::new(scenario)).unwrap();
+        run.run_until(Millis(2_000));
+        for size in SIZES {
+            let (layout, scene) = laid_out(&run, size);
+            let number = |plate, name| attribute(plate, name).unwrap().parse::<f64>().unwrap();
+            let plates = with_class(&scene, Layer::Tags, "plate");
+            assert_eq!(plates.len(), 2, "{all:?} at {size:?}");
+            let mut taken = Vec::from_iter(layout.figures.iter().copied().map(Area::around));
+            for plate in plates {
+                let (w, h) = (number(plate, "width") / 2.0, number(plate, "height") / 2.0);
+                let (x, y) = (number(plate, "x") + w, number(plate, "y") + h);
+                let label = Area {
+                    at: Point { x, y },
+                    w,
+                    h,
+                };
+                let is_free = taken.iter().all(|area| label.covers(area) == 0.0);
+                assert!(is_free && label.is_inside(size), "{all:?} at {size:?}");
+                taken.push(label);
+            }
+        }
     }
 }
 

@@ -533,7 +533,7 @@ fn two_chosen_values_stop_playback_and_lead_to_their_cause() {
             wait_for_js(
                 &page,
                 "both quorums are marked",
-                "document.querySelector('.seal.chosen') && document.querySelector('.seal.rival')",
+                "document.querySelector('.tag.chosen') && document.querySelector('.tag.rival')",
             )
             .await;
             page.click_button("Go to the cause").await;

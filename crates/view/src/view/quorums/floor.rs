@@ -13,7 +13,8 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
 use crate::view::partial_quorums::{PartialQuorum, in_both, partial_quorums};
-use crate::view::thread::nearest_free;
+
+use super::spokes;
 
 /// The quorum outlines of a stage, their labels, and the areas that have text.
 pub struct Floor<'a> {
@@ -89,60 +90,57 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// Adds the rings and the labels of these quorums. If several have chosen a value, the later ones are rivals of the
-    /// first.
+    /// Marks and labels these quorums: a single one with rings, and several with spokes. Several have chosen different
+    /// values, and the later ones are rivals of the first.
     pub(crate) fn mark(&mut self, frame: Frame, labeled: Vec<(PartialQuorum, String)>) {
-        let mut tags = Vec::new();
+        let count = labeled.len();
         for (index, (quorum, label)) in labeled.into_iter().enumerate() {
             let kind = match index {
                 _ if !quorum.chosen => OutlineKind::Forming,
                 0 => OutlineKind::Chosen,
                 _ => OutlineKind::Rival,
             };
-            let outline = outlines::outline(&self.partial_quorums, &quorum, kind, self.figures);
-            self.outlines.push(outline);
+            let members = self.members(&quorum);
+            let tag = Tag::new(label, index, kind);
+            let (path, tag) = if count == 1 {
+                self.written.extend(self.signs(frame, &quorum));
+                let tag = tag.beside(&members, frame, &self.taken());
+                (outlines::rings(&members), tag)
+            } else {
+                let members = Vec::from_iter(members.into_iter().map(Area::around));
+                // A ballot may belong to a process that is not on the stage.
+                let proposer = self.figures.get(usize::from(quorum.ballot.proposer.0));
+                let proposer = proposer.map_or(tag.area.at, |&(at, _)| at);
+                let area = spokes::place(tag.area, &members, proposer, &self.taken(), frame);
+                let offset = index as f64 - (count - 1) as f64 / 2.0;
+                (
+                    spokes::spokes(area, &members, offset),
+                    Some(tag.at(area.at)),
+                )
+            };
+            self.outlines.push(Outline {
+                path,
+                quorum: index,
+                kind,
+            });
             self.partial_quorums.push(quorum);
-            self.written.extend(self.signs(frame, index));
-            tags.push(Tag::new(label, index, kind));
-        }
-        for tag in tags {
-            let placed = self.place(frame, tag);
-            self.written.extend(placed.as_ref().map(|tag| tag.area));
-            self.tags.extend(placed);
+            self.written.extend(tag.as_ref().map(|tag| tag.area));
+            self.tags.extend(tag);
         }
     }
 
-    /// Returns the areas of the signs on the members of the quorum with this index. Only a quorum that has chosen a
-    /// value has signs, and only if its members are large enough.
-    pub(crate) fn signs(&self, frame: Frame, index: usize) -> Vec<Area> {
-        let (earlier, quorum) = (&self.partial_quorums[..index], &self.partial_quorums[index]);
+    fn members(&self, quorum: &PartialQuorum) -> Vec<(Point, Shape)> {
+        let figure = |id: &ProcessId| self.figures[usize::from(id.0)];
+        quorum.members.iter().map(figure).collect()
+    }
+
+    /// Returns the areas of the signs on the members of a quorum with rings. Only a quorum that has chosen a value has
+    /// signs, and only if its members are large enough.
+    pub(crate) fn signs(&self, frame: Frame, quorum: &PartialQuorum) -> Vec<Area> {
         if !quorum.chosen || !frame.has_names() && frame.cards().is_none() {
             return Vec::new();
         }
-        let sign =
-            |&id: &ProcessId| outlines::sign_area(earlier, id, self.figures[usize::from(id.0)]);
-        quorum.members.iter().map(sign).collect()
-    }
-
-    /// Positions a label, if possible beside members that are in no other quorum. A label that tells several quorums
-    /// apart may also go further away.
-    fn place(&self, frame: Frame, tag: Tag) -> Option<Tag> {
-        let (all, taken) = (&self.partial_quorums, self.taken());
-        let members = &all[tag.quorum].members;
-        let figure = |id: &ProcessId| self.figures[usize::from(id.0)];
-        let is_own = |id: &&ProcessId| outlines::memberships(all, **id) < 2.0;
-        let own = Vec::from_iter(members.iter().filter(is_own).map(figure));
-        let members = Vec::from_iter(members.iter().map(figure));
-        let free = [&own, &members]
-            .into_iter()
-            .find_map(|figures| tag.beside(figures, frame, &taken));
-        if free.is_some() || all.len() == 1 {
-            return free;
-        }
-        let &(at, _) = own.first().or(members.first())?;
-        let area = nearest_free(Area { at, ..tag.area }, &taken, frame);
-        let is_free = taken.iter().all(|other| area.covers(other) == 0.0);
-        is_free.then(|| tag.at(area.at))
+        Vec::from_iter(self.members(quorum).into_iter().map(outlines::sign_area))
     }
 
     /// Returns the areas of the processes and of all text.

@@ -86,60 +86,35 @@ pub fn outlines(
             true => OutlineKind::Chosen,
             false => OutlineKind::Forming,
         };
-        let members = quorum.members.iter().map(|id| figures[usize::from(id.0)]);
+        let members = Vec::from_iter(quorum.members.iter().map(|id| figures[usize::from(id.0)]));
         let tag = Tag::new(label(names, quorum, frame), index, kind);
-        let tag = tag.beside(&Vec::from_iter(members), frame, &taken);
+        let tag = tag.beside(&members, frame, &taken);
         taken.extend(tag.as_ref().map(|tag| tag.area));
-        drawn.push(outline(&all[..index], quorum, kind, figures));
+        drawn.push(Outline {
+            path: rings(&members),
+            quorum: index,
+            kind,
+        });
         tags.extend(tag);
     }
     (drawn, tags)
 }
 
-/// Returns the rings of a quorum. A member of one of the `earlier` quorums shares its ring: this one has the right half.
-pub(crate) fn outline(
-    earlier: &[PartialQuorum],
-    quorum: &PartialQuorum,
-    kind: OutlineKind,
-    figures: &[(Point, Shape)],
-) -> Outline {
-    let around = |&id: &ProcessId| {
-        let figure = figures[usize::from(id.0)];
-        if memberships(earlier, id) == 0.0 {
-            return ring(figure, RING / 2.0);
-        }
-        right_half(figure, RING / 2.0)
-    };
-    Outline {
-        path: quorum.members.iter().map(around).collect(),
-        quorum: earlier.len(),
-        kind,
-    }
+/// Returns the path data of a ring around each of these processes.
+pub(crate) fn rings(members: &[(Point, Shape)]) -> String {
+    members.iter().map(|&it| ring(it, RING / 2.0)).collect()
 }
 
-/// Returns the number of these quorums that a process is in.
-pub(crate) fn memberships(quorums: &[PartialQuorum], id: ProcessId) -> f64 {
-    let own = quorums.iter().filter(|quorum| quorum.members.contains(&id));
-    own.count() as f64
-}
-
-/// Returns the area of a quorum's sign at the top left corner of a member, beside the signs of the `earlier` quorums.
-/// A narrow card has its name there, so the signs of later quorums are at its other corner.
-pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point, Shape)) -> Area {
+/// Returns the area of a quorum's sign at the top left corner of a member.
+pub(crate) fn sign_area(figure: (Point, Shape)) -> Area {
     let Area { at, w, h } = Area::around(figure);
     let (left, up) = match figure.1 {
         Shape::Box(..) => (w - SIGN_RADIUS + 2.0, h + 1.0),
         _ => (0.75 * w, 0.75 * h + 4.0),
     };
-    let offset = (2.0 * SIGN_RADIUS + 1.0) * memberships(earlier, id);
-    let dx = if h > w && offset > 0.0 {
-        2.0 * left
-    } else {
-        offset
-    };
     Area {
         at: Point {
-            x: at.x - left + dx,
+            x: at.x - left,
             y: at.y - up,
         },
         w: SIGN_RADIUS,
@@ -149,26 +124,20 @@ pub(crate) fn sign_area(earlier: &[PartialQuorum], id: ProcessId, figure: (Point
 
 /// Returns the path data of a line that runs around a process, `gap` pixels from its outline.
 pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
-    right_half(figure, gap) + &half_ring(figure, gap, -1.0) + "Z"
-}
-
-fn right_half(figure: (Point, Shape), gap: f64) -> String {
-    let Area { at, h, .. } = Area::around(figure).grown(gap);
-    let top = Point { y: at.y - h, ..at };
-    format!("M{top}{}", half_ring(figure, gap, 1.0))
-}
-
-/// Continues a path clockwise along half of a [`ring`]: from its top if `side` is 1, and from its bottom if it is -1.
-fn half_ring(figure: (Point, Shape), gap: f64, side: f64) -> String {
-    let Area { w, h, .. } = Area::around(figure).grown(gap);
+    let Area { at, w, h } = Area::around(figure).grown(gap);
     let radius = match figure.1 {
         Shape::Box(..) => (CORNER + gap).min(h),
         _ => h,
     };
-    let [out, back, down, plus, minus] =
-        [w - radius, radius - w, 2.0 * (h - radius), radius, -radius].map(|it| px(side * it));
-    let arc = format!("a{0} {0} 0 0 1", px(radius));
-    format!("h{out}{arc} {plus} {plus}v{down}{arc} {minus} {plus}h{back}")
+    // Each half runs clockwise: the right one from the top, and the left one from the bottom.
+    let half = |side: f64| {
+        let [out, back, down, plus, minus] =
+            [w - radius, radius - w, 2.0 * (h - radius), radius, -radius].map(|it| px(side * it));
+        let arc = format!("a{0} {0} 0 0 1", px(radius));
+        format!("h{out}{arc} {plus} {plus}v{down}{arc} {minus} {plus}h{back}")
+    };
+    let top = Point { y: at.y - h, ..at };
+    format!("M{top}{}{}Z", half(1.0), half(-1.0))
 }
 
 /// Returns the text of a quorum's label.

@@ -57,7 +57,7 @@ fn color(hues: Hues, floor: &Floor, outline: &Outline) -> &'static str {
     }
 }
 
-/// Draws the rings around the members of the quorums, each on a soft glow.
+/// Draws the rings of a single quorum on a soft glow, or the spokes of several.
 #[inline(never)]
 pub fn outlines(hues: Hues, floor: &Floor) -> Element {
     let all = |class| {
@@ -66,7 +66,8 @@ pub fn outlines(hues: Hues, floor: &Floor) -> Element {
         };
         floor.outlines.iter().map(path)
     };
-    Element::default().with_all(all("glow").chain(all("members")))
+    let glows = usize::from(floor.outlines.len() == 1);
+    Element::default().with_all(all("glow").take(glows).chain(all("members")))
 }
 
 /// Draws a diamond for the quorum that chose the first value, and an exclamation mark for its rival.
@@ -79,16 +80,18 @@ fn sign(kind: OutlineKind, at: Point) -> Option<Element> {
     Some(Element::path(&[], data).placed(at, 1.0))
 }
 
-/// Draws the label of each quorum, and its sign on each of its members.
+/// Draws the label of each quorum, and the sign of a single quorum on each of its members.
 #[inline(never)]
 pub fn tags(hues: Hues, floor: &Floor, frame: Frame) -> Element {
     let mut drawn = Element::default();
     for outline in &floor.outlines {
         let color = color(hues, floor, outline);
-        for Area { at, .. } in floor.signs(frame, outline.quorum) {
-            let disc = Element::circle(&[], at, SIGN_RADIUS);
-            let seal = Element::new("g", &["seal", color]).with(disc);
-            drawn = drawn.with(seal.with_all(sign(outline.kind, at)));
+        if let [quorum] = &floor.partial_quorums[..] {
+            for Area { at, .. } in floor.signs(frame, quorum) {
+                let disc = Element::circle(&[], at, SIGN_RADIUS);
+                let seal = Element::new("g", &["seal", color]).with(disc);
+                drawn = drawn.with(seal.with_all(sign(outline.kind, at)));
+            }
         }
         for tag in floor.tags.iter().filter(|tag| tag.quorum == outline.quorum) {
             let Area { at, w, h } = tag.area;
