@@ -190,7 +190,7 @@ fn content(tab: Tab, props: &PainterProps) -> Html {
         }
         Tab::State => process_states(page),
         Tab::Diagram => {
-            html! { <Timeline playback={page.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> }
+            html! { <Timeline playback={page.playback()} forecast={ByAddress(page.forecast())} dispatch={dispatch.clone()} painter={painter.clone()} /> }
         }
         Tab::Rules => (PARTS.side.rules)(page, dispatch),
         Tab::Text => (PARTS.side.text)(page, dispatch),

@@ -67,7 +67,7 @@ fn App(props: &AppProps) -> Html {
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg, place);
     if !alone {
-        let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
+        let timeline = html! { <Timeline playback={snapshot.playback()} forecast={ByAddress(snapshot.forecast())} dispatch={dispatch.clone()} painter={painter.clone()} /> };
         return html! {
             <>
                 if snapshot.unavailable.is_none() { { before } }

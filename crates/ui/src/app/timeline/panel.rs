@@ -14,7 +14,7 @@ use crate::app::browser::size::use_size;
 use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::browser::wheel::use_wheel;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Dispatch, Playback};
+use crate::app::state::{Dispatch, Forecast, Playback};
 use crate::app::widgets::buttons::toggle;
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::drawing::{markup, shared};
@@ -35,7 +35,7 @@ use super::chart::{chart, chosen_view};
 use super::drawing::{find, highlighted, ticks};
 use super::gestures::Gestures;
 use super::margin::{ALL, Margin, filter};
-use super::time_window::TimeWindow;
+use super::time_window::{TimeWindow, default_span};
 
 /// The minimum height of a lane, in pixels, like the other heights here.
 const LEAST_LANE: f64 = 12.0;
@@ -46,6 +46,8 @@ const AXIS: f64 = 18.0;
 #[derive(Properties, PartialEq, Clone)]
 pub struct TimelineProps {
     pub playback: Playback,
+    /// Where the run is heading.
+    pub forecast: ByAddress<Forecast>,
     pub dispatch: Dispatch,
     /// Moves the cursor.
     pub painter: ByAddress<Painter>,
@@ -122,9 +124,10 @@ fn Timed(props: &TimelineProps) -> Html {
     let run = session.run();
     let setup = &run.scenario().setup;
     let instant = playback.instant.get();
+    let span = default_span(run, &props.forecast.0, size.width);
     window
         .borrow_mut()
-        .update(run, instant, playback.hides_future, size.width);
+        .update(run, instant, playback.hides_future, span);
     let scale = scale(run, size, &window.borrow());
     use_cursor(&props.painter.0, scale, instant);
     let margin = use_margin(run, size.compact(), scale);

@@ -1,27 +1,25 @@
-//! The time range that the space-time diagram shows, and its cached drawing. A *note* is a caption for one moment of a
-//! run, and a run's `beats` are its notes. The *span* is the visible duration.
+//! The time range that the space-time diagram shows, and its cached drawing. The *span* is the visible duration.
 
+use crate::app::state::Forecast;
 use crate::diagram::Diagram;
 use crate::history::{LineId, Run, RunId};
 use crate::view::geometry::within;
 
 use super::drawing::Chunks;
 
-/// The initial span of a run without notes, in milliseconds.
-const SPAN: f64 = 600.0;
-/// The most milliseconds per pixel of that span, which keep the lines of a broadcast apart on a phone.
-const MAX_DENSITY: f64 = 0.85;
-/// The shortest initial span of a run with notes.
-const MIN_NOTES_SPAN: f64 = 240.0;
-/// The longest initial span of a run with notes.
-const MAX_NOTES_SPAN: f64 = 900.0;
+/// The most milliseconds per pixel at which a run is shown whole.
+const MAX_DENSITY: f64 = 2.2;
+/// The milliseconds per pixel of a longer run, which keep the lines of a broadcast apart.
+const SCROLLING_DENSITY: f64 = 0.85;
+/// The shortest and longest initial span, in milliseconds.
+const INITIAL_SPANS: (f64, f64) = (240.0, 900.0);
 /// The shortest and longest span to which the user can zoom.
 const SPANS: (f64, f64) = (8.0, 1e7);
 
 /// What decides how much time is shown.
 #[derive(Clone, Copy, Default)]
 enum Zoom {
-    /// The span covers the run's notes, or has a default.
+    /// The span covers a short run, or has a default.
     #[default]
     Automatic,
     /// The span covers the whole run, and grows with it.
@@ -50,8 +48,8 @@ pub(super) struct TimeWindow {
 
 impl TimeWindow {
     /// Adds the new events to the diagram, or rebuilds it for another branch, and follows the `cursor`. With
-    /// `hides_future`, leaves out the events after it. `width` is the diagram's, in pixels.
-    pub(super) fn update(&mut self, run: &Run, cursor: f64, hides_future: bool, width: f64) {
+    /// `hides_future`, leaves out the events after it. `span` is the default; see [`default_span`].
+    pub(super) fn update(&mut self, run: &Run, cursor: f64, hides_future: bool, span: f64) {
         let branch = Some(run.line_id());
         let recorded = match hides_future {
             true => run.events(),
@@ -71,17 +69,17 @@ impl TimeWindow {
         }
         let (end, old_span) = (run.end().time.0 as f64, self.span);
         match self.zoom {
-            Zoom::Automatic => self.span = span(run, width),
+            Zoom::Automatic => self.span = span,
             Zoom::Whole if end > 0.85 * self.span => self.fit(end),
             Zoom::Whole | Zoom::Manual => {}
         }
-        // The diagram has been measured or resized, so its start was chosen for another span.
-        let has_shrunk = self.span < old_span;
-        if has_shrunk {
+        // The start was chosen for another span.
+        let is_rescaled = self.span != old_span;
+        if is_rescaled {
             self.start = 0.0;
         }
         // While nothing changes, the user can scroll elsewhere.
-        if is_new_run || cursor != self.cursor || has_shrunk {
+        if is_new_run || cursor != self.cursor || is_rescaled {
             self.keep_in_view(cursor);
         }
     }
@@ -117,15 +115,22 @@ impl TimeWindow {
 /// The minimum number of actions that are visible in manual delivery.
 const MIN_VISIBLE_ACTIONS: f64 = 12.0;
 
-/// Returns the default span of a run: up to its last note, as far as that stays readable.
-fn span(run: &Run, width: f64) -> f64 {
+/// Returns the default span of a diagram that is `width` pixels wide: up to the run's failure or else its end, if that
+/// stays readable.
+pub(super) fn default_span(run: &Run, forecast: &Forecast, width: f64) -> f64 {
     if run.cluster().is_in_hand() {
         // In manual delivery, time counts the actions. Leave room for the next one.
         let actions = run.end().time.0 as f64 + 2.0;
         return within(actions, MIN_VISIBLE_ACTIONS, 3.0 * MIN_VISIBLE_ACTIONS);
     }
-    match run.beats().last() {
-        Some(last) => within(last.time.0 as f64 * 1.1, MIN_NOTES_SPAN, MAX_NOTES_SPAN),
-        None => within(width * MAX_DENSITY, MIN_NOTES_SPAN, SPAN),
+    // Leave room for the labels of the last events.
+    let whole = match forecast.failure() {
+        Some(failure) => failure.0 as f64 * 1.15,
+        None => forecast.end.0 as f64 * 1.08,
+    };
+    let (shortest, longest) = INITIAL_SPANS;
+    if whole <= (width * MAX_DENSITY).min(longest) {
+        return whole.max(shortest);
     }
+    within(width * SCROLLING_DENSITY, shortest, longest)
 }

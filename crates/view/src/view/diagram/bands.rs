@@ -1,4 +1,4 @@
-//! The time spans of each ballot's two phases, which the space-time diagram shades as bands. A [`Stroke`] is a
+//! The time spans of each ballot's two phases, which the space-time diagram draws as bars. A [`Stroke`] is a
 //! message's line.
 
 use crate::base::Ballot;

@@ -14,7 +14,7 @@ const LINE_OFFSET: f64 = 8.5;
 pub const HALF_HEIGHT: f64 = 6.5;
 /// The width of a column of the spatial index.
 const COLUMN_WIDTH: f64 = 64.0;
-/// The most other lines that may pass behind a label.
+/// The most other lines that may pass behind a label, by default.
 const MAX_LINES_BEHIND: usize = 2;
 /// The candidate positions along a line, as fractions of its length, best first.
 const POSITIONS_ALONG_LINE: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
@@ -49,6 +49,8 @@ pub struct Space {
     columns: Vec<Column>,
     /// The number of intersection tests that may still be made. Once it is 0, no more labels are placed.
     budget: usize,
+    /// The most other lines that may pass behind the label of a line.
+    max_lines_behind: usize,
 }
 
 impl Space {
@@ -63,6 +65,7 @@ impl Space {
             lines: Vec::new(),
             columns: vec![Column::default(); (scale.right / COLUMN_WIDTH) as usize + 2],
             budget,
+            max_lines_behind: MAX_LINES_BEHIND,
         };
         for (index, Way { start, end }) in lines.iter().enumerate() {
             for column in space.columns(start.x.min(end.x), start.x.max(end.x)) {
@@ -70,6 +73,11 @@ impl Space {
             }
         }
         Self { lines, ..space }
+    }
+
+    /// Lets no other line pass behind the label of a line.
+    pub(super) fn keep_labels_clear(&mut self) {
+        self.max_lines_behind = 0;
     }
 
     fn columns(&self, left: f64, right: f64) -> std::ops::Range<usize> {
@@ -107,15 +115,15 @@ impl Space {
             let x = at.x + right * (width / 2.0 + 11.0);
             OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
         };
-        let near = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
-        let after = self.best(&near.map(|y| place(1.0, y)), None);
+        let [above, below, level] = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
+        // No message passes outside the outermost lanes, and the mark's own line leads there.
+        let [top, bottom] = [self.corners[0].y + 10.0, self.corners[1].y - 10.0];
+        let heights = [above, below, level, top, bottom];
+        let after = self.best(&heights.map(|y| place(1.0, y)), None);
         if after.is_some() || only_after {
             return after;
         }
-        // Before the mark are the messages that led to it. The label may move down a little to avoid them.
-        let below = (1..4).map(|down| at.y + f64::from(down) * 2.0 * LINE_OFFSET);
-        let before = Vec::from_iter(near.into_iter().chain(below).map(|y| place(-1.0, y)));
-        self.best(&before, None)
+        self.best(&heights.map(|y| place(-1.0, y)), None)
     }
 
     /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own
@@ -157,7 +165,7 @@ impl Space {
             for &line in &near.lines {
                 if place.is_crossed(&self.lines[line]) && !behind.contains(&line) {
                     behind.push(line);
-                    if own.is_some_and(|own| line == own || behind.len() > MAX_LINES_BEHIND) {
+                    if own.is_some_and(|own| line == own || behind.len() > self.max_lines_behind) {
                         return None;
                     }
                 }

@@ -17,15 +17,17 @@ use crate::view::letters::{bold_width, width};
 use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
 
-use super::bands::phases;
+use super::bands::{Band, phases};
 use super::boxes::OrientedBox;
 use super::lanes::Lanes;
 use super::space::Space;
 use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
-/// The height of the space above the lanes for the names of the phases, in pixels.
-pub const HEADER: f64 = 16.0;
-/// The most phases that are shaded. If a strip has more, no phase is shaded.
+/// The height of a row of phases, in pixels.
+const PHASE_ROW: f64 = 20.0;
+/// The height of the space above the lanes for two rows of phases.
+pub const HEADER: f64 = 2.0 * PHASE_ROW;
+/// The most phases that are drawn. If a strip has more, none is drawn.
 const MAX_PHASES: usize = 16;
 /// The font size of labels, in pixels.
 const FONT_SIZE: f64 = 12.0;
@@ -43,7 +45,8 @@ pub(crate) const BUDGET: usize = 40_000_000;
 pub enum Labels {
     /// No message.
     None,
-    /// One copy of each broadcast, and one of any replies to a process that have the same label.
+    /// One copy of each broadcast, and one of any replies to a process that have the same label, where no other line
+    /// is in the way.
     Distinct,
     /// Every message that has room. The field is the number of strips, which share the `BUDGET`.
     All(usize),
@@ -107,35 +110,39 @@ impl<'a, P: Described> Strip<'a, P> {
         }
     }
 
-    /// Draws a band for each phase of each ballot, with its name if there is room.
+    /// Draws a bar for each phase of each ballot, with its name if there is room. A ballot that overlaps another moves
+    /// to the second row, and one that overlaps two is left out.
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
         let bands = phases::<P>(&mut self.strokes.iter().copied(), MAX_PHASES).unwrap_or_default();
-        // The x coordinate where the previous band's name ends.
-        let mut written = scale.left;
-        Element::default().with_all(bands.iter().map(|band| {
+        // The last band of each row.
+        let mut rows: [Option<Band>; 2] = [None; 2];
+        Element::default().with_all(bands.iter().filter_map(|band| {
+            let is_own = |last: &Option<Band>| last.is_some_and(|it| it.ballot == band.ballot);
+            let is_free = |last: &Option<Band>| last.is_none_or(|it| it.end <= band.start);
+            let own = rows.iter().position(is_own);
+            let row = own.or_else(|| rows.iter().position(is_free))?;
+            rows[row] = Some(*band);
             let [from, to] = [band.start, band.end]
                 .map(|time| within(scale.x(time as f64), scale.left, scale.right));
-            let top = scale.top - HEADER;
+            let top = scale.top - HEADER + PHASE_ROW * row as f64;
             let area = Element::new("rect", &[])
                 .length("x", from)
                 .length("y", top)
-                .length("width", (to - from).max(1.0))
-                .length("height", scale.y(self.lanes()) - top)
-                .length("rx", 7.0);
+                .length("width", (to - from - 2.0).max(1.0))
+                .length("height", PHASE_ROW - 2.0)
+                .length("rx", 5.0);
             let ballot = self.names.ballot_text(band.ballot);
             let name = match band.votes {
                 true => t!("{ballot} votes"),
                 false => t!("{ballot} asks"),
             };
-            let wide = width(&name, 12.0);
-            let has_room = from + 6.0 >= written && to - from > wide + 8.0;
-            if has_room {
-                written = from + wide + 14.0;
-            }
-            Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
+            let fits = |name: &String| to - from > width(name, FONT_SIZE) + 8.0;
+            let name = [name, ballot].into_iter().find(fits);
+            let bar = Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
                 .with(area)
-                .with_all(has_room.then(|| text("", from + 6.0, top + 12.0, name)))
+                .with_all(name.map(|name| text("", from + 4.0, top + 13.0, name)));
+            Some(bar)
         }))
     }
 
@@ -197,6 +204,9 @@ impl<'a, P: Described> Strip<'a, P> {
         };
         let lines = strokes.iter().map(|it| self.line(it)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
+        if labels == Labels::Distinct {
+            space.keep_labels_clear();
+        }
         // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])
             .filter(|it| labels != Labels::Distinct || it.len() <= MAX_LABELED);
@@ -204,8 +214,14 @@ impl<'a, P: Described> Strip<'a, P> {
         for (mark, _) in marks {
             space.take(OrientedBox::level(self.point(mark), (7.0, 7.0)));
         }
+        // A violation gets only the room that the other outcomes leave.
+        let of_kind = |is_violation: bool| {
+            let all = marks.iter();
+            all.filter(move |(_, fact)| matches!(fact, Fact::Violated { .. }) == is_violation)
+        };
+        let marks = [false, true].into_iter().flat_map(of_kind);
         let mut previous = None;
-        let outcomes = Vec::from_iter(marks.iter().filter_map(|(mark, fact)| {
+        let outcomes = Vec::from_iter(marks.filter_map(|(mark, fact)| {
             let (class, says) = self.outcome(fact)?;
             let (at, width) = (self.point(mark), bold_width(&says, FONT_SIZE));
             // Before its mark, a violation would seem to blame the messages there, and a label that reaches back to the
