@@ -106,6 +106,18 @@ fn skipping_ahead_meets_the_same_faults_as_playing() {
 }
 
 #[test]
+fn chaos_does_not_begin_by_repairing_the_users_crash() {
+    for round in 0..12 {
+        let mut user = live();
+        user.wait_until("time has passed", |user| user.time() > 50 * round);
+        user.crash("S1");
+        user.edit(ClusterAction::SetChaos(true));
+        let is_up = user.run().cluster().process(user.id("S1")).unwrap().up;
+        assert!(!is_up, "round {round}");
+    }
+}
+
+#[test]
 fn undo_turns_chaos_off() {
     let mut user = live();
     user.edit(ClusterAction::SetChaos(true));

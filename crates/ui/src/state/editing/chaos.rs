@@ -6,7 +6,11 @@ use crate::history::Run;
 use crate::simulation::Millis;
 
 use crate::state::edition::has_tools;
+use crate::state::playback::forecast::is_fault;
 use crate::state::{Editing, Mode, Page, Runs};
+
+/// The number of attempts to draw the first fault.
+const MAX_DRAWS: u64 = 32;
 
 /// Describes the first invariant that is violated, if any.
 pub(in crate::state) fn violation(run: &Run) -> Option<String> {
@@ -22,6 +26,17 @@ pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
     if !run.is_waiting()
         && let Some(fault) = run.cluster().fault(run.scenario().setup.seed)
+    {
+        run.apply(fault);
+    }
+}
+
+/// Injects the first fault. Unlike the later ones, it is never a repair, which would undo a fault of the user's.
+fn inject_first(run: &mut Run) {
+    let seed = run.scenario().setup.seed;
+    let mut drawn = (0..MAX_DRAWS).filter_map(|draw| run.cluster().fault(seed ^ draw));
+    if !run.is_waiting()
+        && let Some(fault) = drawn.find(is_fault)
     {
         run.apply(fault);
     }
@@ -77,7 +92,7 @@ impl Page {
             // The first fault comes at once, unless the recorded past is being replayed.
             let (now, end) = (self.run().cursor(), self.run().end());
             if now.steps == end.steps {
-                inject(&mut self.run_to_command(), now.time);
+                inject_first(&mut self.run_to_command());
             }
             self.notify(t!("Chaos injects random faults as the run plays.").into());
         }
