@@ -79,10 +79,15 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
             </li>
         }
     };
+    let has_retries = shown.iter().any(|(_, its)| its.last_asked != its.asked);
     html! {
         if !clients.is_empty() {
             <div class={classes!("clients", (clients.len() > 4).then_some("many"))}>
-                <p aria-hidden="true"><b>{ t!("Clients’ requests, with the result of each") }</b>{ t!("time →") }</p>
+                <p aria-hidden="true">
+                    <b>{ t!("Requests and their results") }</b>
+                    if has_retries { <span class="wrong">{ "┄ " }{ t!("timed out") }</span> }
+                    { t!("time →") }
+                </p>
                 <ul aria-label={t!("Clients")}>{ for clients.iter().map(lane) }</ul>
             </div>
         }
@@ -155,6 +160,8 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
         .conflict
         .iter()
         .filter_map(|&index| ledger.operations.get(index))
+        // An operation without a reply may never take effect, so it contradicts nothing.
+        .filter(|operation| operation.answer.is_some())
         .map(|operation| {
             let client = shorten_name(&run.scenario().setup.spec(operation.client).name, 12);
             let operation = describe(run, operation);
