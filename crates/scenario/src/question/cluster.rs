@@ -163,7 +163,7 @@ impl Scenario {
         for rule in checked.rules() {
             let mut alone = Setup::default();
             alone.set_rule(rule, true);
-            let lost = alone.mutations.amnesia().or(alone.log_mutations.amnesia());
+            let lost = alone.amnesia();
             let differs = |command: &Command| matches!(command, Command::Crash { amnesia, .. } if *amnesia != lost);
             if lost.is_none() || self.commands().any(|(_, command)| differs(command)) {
                 continue;

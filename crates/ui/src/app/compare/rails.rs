@@ -54,10 +54,8 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
     };
     html! {
         <>
-            if rails.futures.is_some() {
-                { part(0).future() }
-                { part(1).future() }
-            }
+            { part(0).future() }
+            { part(1).future() }
             // The trunk comes later, so that messages that leave it pass under its labels.
             { part(0).trunk() }
             if rails.futures.is_some() {

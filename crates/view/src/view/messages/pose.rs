@@ -63,7 +63,7 @@ const GAP: f64 = 5.0;
 /// Half the length of an arrowhead, in pixels.
 const ARROWHEAD: f64 = 5.5;
 /// The distance from an arrowhead's axis to its corners, in pixels.
-const ARROWHEAD_CORNER: f64 = 4.2;
+pub(crate) const ARROWHEAD_CORNER: f64 = 4.2;
 
 /// With more messages than this, markers are not moved aside for a label.
 const MAX_TO_REARRANGE: usize = 20;

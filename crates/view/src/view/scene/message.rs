@@ -13,7 +13,7 @@ use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::flights::layout::{CROWD, Flight, HALF_HEIGHT, half};
 use crate::view::geometry::{Point, Shape, Way, length, px};
 use crate::view::hues::CLASSES;
-use crate::view::pose::{SIGN, arrowhead_base, direction};
+use crate::view::pose::{ARROWHEAD_CORNER, SIGN, arrowhead_base, direction};
 use crate::view::style::{Outline, Style};
 
 use super::text::spans;
@@ -124,8 +124,9 @@ impl Appearance {
                 &format!("M-5 {}h10l-10 -12h10z", px(-h - 3.0)),
             )
         });
+        let arrowhead = format!("M0 -{0}L11 0L0 {0}Z", px(ARROWHEAD_CORNER));
         Element::new("g", &[class])
-            .with(Element::path(&["heading"], "M0 -4.2L11 0L0 4.2Z"))
+            .with(Element::path(&["heading"], &arrowhead))
             .with_all(behind)
             .with_all(hourglass)
             .with(self.body(w, h))
