@@ -8,11 +8,13 @@ use crate::view::geometry::within;
 use super::drawing::Chunks;
 
 /// The most milliseconds per pixel at which a run is shown whole.
-const MAX_DENSITY: f64 = 2.2;
+const MAX_DENSITY: f64 = 1.8;
+/// The same for a run that fails, which makes sense only with both of the events that conflict.
+const MAX_FAILURE_DENSITY: f64 = 3.6;
 /// The milliseconds per pixel of a longer run, which keep the lines of a broadcast apart.
 const SCROLLING_DENSITY: f64 = 0.85;
-/// The shortest and longest initial span, in milliseconds.
-const INITIAL_SPANS: (f64, f64) = (240.0, 900.0);
+/// The shortest initial span, in milliseconds.
+const MIN_INITIAL_SPAN: f64 = 240.0;
 /// The shortest and longest span to which the user can zoom.
 const SPANS: (f64, f64) = (8.0, 1e7);
 
@@ -80,18 +82,19 @@ impl TimeWindow {
         }
         // While nothing changes, the user can scroll elsewhere.
         if is_new_run || cursor != self.cursor || is_rescaled {
-            self.keep_in_view(cursor);
+            self.keep_in_view(cursor, run.next_due().is_some());
         }
     }
 
-    /// Scrolls so that the cursor is in view.
-    fn keep_in_view(&mut self, cursor: f64) {
+    /// Scrolls so that the cursor is in view, with room ahead of it if the run `continues`.
+    fn keep_in_view(&mut self, cursor: f64, continues: bool) {
         self.cursor = cursor;
-        // Scroll before the cursor reaches the edge, and leave room ahead of it.
+        let share = if continues { 0.5 } else { 0.9 };
+        // Scroll before the cursor reaches the edge.
         if matches!(self.zoom, Zoom::Whole) {
             self.span = self.span.max(cursor * 1.05);
         } else if cursor < self.start || cursor > self.start + self.span * 0.94 {
-            self.start = (cursor - self.span * 0.5).max(0.0);
+            self.start = (cursor - self.span * share).max(0.0);
         }
     }
 
@@ -124,13 +127,12 @@ pub(super) fn default_span(run: &Run, forecast: &Forecast, width: f64) -> f64 {
         return within(actions, MIN_VISIBLE_ACTIONS, 3.0 * MIN_VISIBLE_ACTIONS);
     }
     // Leave room for the labels of the last events.
-    let whole = match forecast.failure() {
-        Some(failure) => failure.0 as f64 * 1.15,
-        None => forecast.end.0 as f64 * 1.08,
+    let (whole, density) = match forecast.failure() {
+        Some(failure) => (failure.0 as f64 * 1.15, MAX_FAILURE_DENSITY),
+        None => (forecast.end.0 as f64 * 1.08, MAX_DENSITY),
     };
-    let (shortest, longest) = INITIAL_SPANS;
-    if whole <= (width * MAX_DENSITY).min(longest) {
-        return whole.max(shortest);
+    if whole <= width * density {
+        return whole.max(MIN_INITIAL_SPAN);
     }
-    within(width * SCROLLING_DENSITY, shortest, longest)
+    (width * SCROLLING_DENSITY).max(MIN_INITIAL_SPAN)
 }

@@ -50,7 +50,9 @@ pub struct Space {
     /// The number of intersection tests that may still be made. Once it is 0, no more labels are placed.
     budget: usize,
     /// The most other lines that may pass behind the label of a line.
-    max_lines_behind: usize,
+    pub(super) max_behind_line: usize,
+    /// The most lines that may pass behind any other label.
+    pub(super) max_behind_other: usize,
 }
 
 impl Space {
@@ -65,7 +67,8 @@ impl Space {
             lines: Vec::new(),
             columns: vec![Column::default(); (scale.right / COLUMN_WIDTH) as usize + 2],
             budget,
-            max_lines_behind: MAX_LINES_BEHIND,
+            max_behind_line: MAX_LINES_BEHIND,
+            max_behind_other: usize::MAX,
         };
         for (index, Way { start, end }) in lines.iter().enumerate() {
             for column in space.columns(start.x.min(end.x), start.x.max(end.x)) {
@@ -73,11 +76,6 @@ impl Space {
             }
         }
         Self { lines, ..space }
-    }
-
-    /// Lets no other line pass behind the label of a line.
-    pub(super) fn keep_labels_clear(&mut self) {
-        self.max_lines_behind = 0;
     }
 
     fn columns(&self, left: f64, right: f64) -> std::ops::Range<usize> {
@@ -107,9 +105,8 @@ impl Space {
             .or_else(|| self.best(&places(&line, width / 2.0, true), None))
     }
 
-    /// Reserves the best position for a label of this width beside a mark. Any number of lines may pass behind the
-    /// label. It follows the mark if it can, because before it, it would tell of an event that has not happened yet.
-    /// With `only_after`, it has to.
+    /// Reserves the best position for a label of this width beside a mark. It follows the mark if it can, because before
+    /// it, it would tell of an event that has not happened yet. With `only_after`, it has to.
     pub fn beside_mark(&mut self, at: Point, width: f64, only_after: bool) -> Option<OrientedBox> {
         let place = |right: f64, y| {
             let x = at.x + right * (width / 2.0 + 11.0);
@@ -118,6 +115,8 @@ impl Space {
         let [above, below, level] = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
         // No message passes outside the outermost lanes, and the mark's own line leads there.
         let [top, bottom] = [self.corners[0].y + 10.0, self.corners[1].y - 10.0];
+        // A mark above the lanes keeps its label there. At the bottom, it would seem to be about another mark.
+        let bottom = if at.y > top { bottom } else { top };
         let heights = [above, below, level, top, bottom];
         let after = self.best(&heights.map(|y| place(1.0, y)), None);
         if after.is_some() || only_after {
@@ -152,6 +151,7 @@ impl Space {
         let is_inside =
             x - wide >= low.x && x + wide <= far.x && y - high >= low.y && y + high <= far.y;
         is_inside.then_some(())?;
+        let most = own.map_or(self.max_behind_other, |_| self.max_behind_line);
         // Collect the lines instead of counting them, because one line may appear in several columns.
         let mut behind = Vec::new();
         for column in self.columns(x - wide, x + wide) {
@@ -165,7 +165,7 @@ impl Space {
             for &line in &near.lines {
                 if place.is_crossed(&self.lines[line]) && !behind.contains(&line) {
                     behind.push(line);
-                    if own.is_some_and(|own| line == own || behind.len() > self.max_lines_behind) {
+                    if own == Some(line) || behind.len() > most {
                         return None;
                     }
                 }

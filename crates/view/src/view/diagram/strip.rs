@@ -43,7 +43,7 @@ pub(crate) const BUDGET: usize = 40_000_000;
 /// The messages that get a label.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Labels {
-    /// No message.
+    /// No message. The lanes are too close for that, so a mark's label also needs a place that no line crosses.
     None,
     /// One copy of each broadcast, and one of any replies to a process that have the same label, where no other line
     /// is in the way.
@@ -197,15 +197,17 @@ impl<'a, P: Described> Strip<'a, P> {
 
     /// Draws the labels. Returns the labels of messages, and the labels of marks with the indices of their events.
     pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
-        let (strokes, budget) = match labels {
+        let (mut strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
-            Labels::Distinct if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
+            _ if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
             Labels::Distinct | Labels::None => (&[][..], BUDGET),
         };
         let lines = strokes.iter().map(|it| self.line(it)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
-        if labels == Labels::Distinct {
-            space.keep_labels_clear();
+        match labels {
+            Labels::None => (strokes, space.max_behind_other) = (&[], 0),
+            Labels::Distinct => space.max_behind_line = 0,
+            Labels::All(_) => {}
         }
         // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])

@@ -13,8 +13,18 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape};
 use crate::view::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
 use crate::view::partial_quorums::{PartialQuorum, in_both, partial_quorums};
+use crate::view::thread::nearest_free;
 
-use super::spokes;
+use super::spokes::Fan;
+
+/// How the quorums of a stage are drawn.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Marking {
+    /// A ring around each member, with a sign if the quorum has chosen a value.
+    Rings,
+    /// A line from the quorum's label to each member.
+    Spokes,
+}
 
 /// The quorum outlines of a stage, their labels, and the areas that have text.
 pub struct Floor<'a> {
@@ -90,57 +100,92 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// Marks and labels these quorums: a single one with rings, and several with spokes. Several have chosen different
-    /// values, and the later ones are rivals of the first.
-    pub(crate) fn mark(&mut self, frame: Frame, labeled: Vec<(PartialQuorum, String)>) {
-        let count = labeled.len();
+    /// Marks and labels these quorums. If there are several, they have chosen different values, and the later ones are
+    /// rivals of the first.
+    pub(crate) fn mark(&mut self, frame: Frame, labeled: Vec<(PartialQuorum, String)>) -> Marking {
+        let mut tags = Vec::new();
         for (index, (quorum, label)) in labeled.into_iter().enumerate() {
             let kind = match index {
                 _ if !quorum.chosen => OutlineKind::Forming,
                 0 => OutlineKind::Chosen,
                 _ => OutlineKind::Rival,
             };
-            let members = self.members(&quorum);
-            let tag = Tag::new(label, index, kind);
-            let (path, tag) = if count == 1 {
-                self.written.extend(self.signs(frame, &quorum));
-                let tag = tag.beside(&members, frame, &self.taken());
-                (outlines::rings(&members), tag)
-            } else {
-                let members = Vec::from_iter(members.into_iter().map(Area::around));
-                // A ballot may belong to a process that is not on the stage.
-                let proposer = self.figures.get(usize::from(quorum.ballot.proposer.0));
-                let proposer = proposer.map_or(tag.area.at, |&(at, _)| at);
-                let area = spokes::place(tag.area, &members, proposer, &self.taken(), frame);
-                let offset = index as f64 - (count - 1) as f64 / 2.0;
-                (
-                    spokes::spokes(area, &members, offset),
-                    Some(tag.at(area.at)),
-                )
-            };
+            self.partial_quorums.push(quorum);
             self.outlines.push(Outline {
-                path,
+                path: outlines::rings(&self.members(index)),
                 quorum: index,
                 kind,
             });
-            self.partial_quorums.push(quorum);
-            self.written.extend(tag.as_ref().map(|tag| tag.area));
-            self.tags.extend(tag);
+            tags.push(Tag::new(label, index, kind));
         }
+        if tags.len() > 1
+            && let Some(fans) = self.fans(frame, &tags)
+        {
+            for (tag, fan) in tags.into_iter().zip(&fans) {
+                self.outlines[tag.quorum].path = fan.path(&fans);
+                self.written.push(fan.label);
+                self.tags.push(tag.at(fan.label.at));
+            }
+            return Marking::Spokes;
+        }
+        for tag in &tags {
+            self.written.extend(self.signs(frame, tag.quorum));
+        }
+        for tag in tags {
+            let placed = self.place(frame, tag);
+            self.written.extend(placed.as_ref().map(|tag| tag.area));
+            self.tags.extend(placed);
+        }
+        Marking::Rings
     }
 
-    fn members(&self, quorum: &PartialQuorum) -> Vec<(Point, Shape)> {
-        let figure = |id: &ProcessId| self.figures[usize::from(id.0)];
-        quorum.members.iter().map(figure).collect()
+    /// Positions each of these labels in the open, or returns `None` if one has no room there.
+    fn fans(&self, frame: Frame, tags: &[Tag]) -> Option<Vec<Fan>> {
+        let mut taken = self.taken();
+        let fan = |tag: &Tag| {
+            let members = Vec::from_iter(self.members(tag.quorum).into_iter().map(Area::around));
+            let proposer = self.partial_quorums[tag.quorum].ballot.proposer;
+            let &(proposer, _) = self.figures.get(usize::from(proposer.0))?;
+            let fan = Fan::new(tag.area, members, proposer, &taken, frame)?;
+            taken.push(fan.label);
+            Some(fan)
+        };
+        tags.iter().map(fan).collect()
     }
 
-    /// Returns the areas of the signs on the members of a quorum with rings. Only a quorum that has chosen a value has
-    /// signs, and only if its members are large enough.
-    pub(crate) fn signs(&self, frame: Frame, quorum: &PartialQuorum) -> Vec<Area> {
-        if !quorum.chosen || !frame.has_names() && frame.cards().is_none() {
+    fn members(&self, quorum: usize) -> Vec<(Point, Shape)> {
+        let members = self.partial_quorums[quorum].members.iter();
+        members.map(|id| self.figures[usize::from(id.0)]).collect()
+    }
+
+    /// Returns the areas of the signs on the rings of the quorum with this index. Only a quorum that has chosen a value
+    /// has signs, and only if its members are large enough.
+    pub(crate) fn signs(&self, frame: Frame, quorum: usize) -> Vec<Area> {
+        if !self.partial_quorums[quorum].chosen || !frame.has_names() && frame.cards().is_none() {
             return Vec::new();
         }
-        Vec::from_iter(self.members(quorum).into_iter().map(outlines::sign_area))
+        let sign = |figure| outlines::sign_area(figure, self.outlines[quorum].kind);
+        self.members(quorum).into_iter().map(sign).collect()
+    }
+
+    /// Positions a label beside its quorum, if possible where no later quorum's ring covers its own. A label that tells
+    /// several quorums apart may also go further away.
+    fn place(&self, frame: Frame, tag: Tag) -> Option<Tag> {
+        let (members, taken) = (self.members(tag.quorum), self.taken());
+        let mut own = members.clone();
+        for later in tag.quorum + 1..self.outlines.len() {
+            own.retain(|figure| !self.members(later).contains(figure));
+        }
+        let free = [&own, &members]
+            .into_iter()
+            .find_map(|figures| tag.beside(figures, frame, &taken));
+        if free.is_some() || self.outlines.len() == 1 {
+            return free;
+        }
+        let &(at, _) = members.first()?;
+        let area = nearest_free(Area { at, ..tag.area }, &taken, frame);
+        let is_free = taken.iter().all(|other| area.covers(other) == 0.0);
+        is_free.then(|| tag.at(area.at))
     }
 
     /// Returns the areas of the processes and of all text.

@@ -105,16 +105,21 @@ pub(crate) fn rings(members: &[(Point, Shape)]) -> String {
     members.iter().map(|&it| ring(it, RING / 2.0)).collect()
 }
 
-/// Returns the area of a quorum's sign at the top left corner of a member.
-pub(crate) fn sign_area(figure: (Point, Shape)) -> Area {
+/// Returns the area of a quorum's sign at a top corner of a member: the right one for a rival, and otherwise the left.
+pub(crate) fn sign_area(figure: (Point, Shape), kind: OutlineKind) -> Area {
+    let side = if kind == OutlineKind::Rival {
+        1.0
+    } else {
+        -1.0
+    };
     let Area { at, w, h } = Area::around(figure);
-    let (left, up) = match figure.1 {
+    let (aside, up) = match figure.1 {
         Shape::Box(..) => (w - SIGN_RADIUS + 2.0, h + 1.0),
         _ => (0.75 * w, 0.75 * h + 4.0),
     };
     Area {
         at: Point {
-            x: at.x - left,
+            x: at.x + side * aside,
             y: at.y - up,
         },
         w: SIGN_RADIUS,

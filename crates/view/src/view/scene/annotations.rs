@@ -5,7 +5,7 @@
 
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN};
-use crate::view::floor::Floor;
+use crate::view::floor::{Floor, Marking};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
 use crate::view::hues::{CLASSES, Hues};
@@ -57,17 +57,20 @@ fn color(hues: Hues, floor: &Floor, outline: &Outline) -> &'static str {
     }
 }
 
-/// Draws the rings of a single quorum on a soft glow, or the spokes of several.
+/// Draws the spokes of the quorums, or their rings on a soft glow.
 #[inline(never)]
-pub fn outlines(hues: Hues, floor: &Floor) -> Element {
+pub(super) fn outlines(hues: Hues, floor: &Floor, marking: Marking) -> Element {
     let all = |class| {
         let path = move |outline: &Outline| {
             Element::path(&[class, color(hues, floor, outline)], &outline.path)
         };
         floor.outlines.iter().map(path)
     };
-    let glows = usize::from(floor.outlines.len() == 1);
-    Element::default().with_all(all("glow").take(glows).chain(all("members")))
+    let layers: &[_] = match marking {
+        Marking::Rings => &["glow", "members"],
+        Marking::Spokes => &["members"],
+    };
+    Element::default().with_all(layers.iter().copied().flat_map(all))
 }
 
 /// Draws a diamond for the quorum that chose the first value, and an exclamation mark for its rival.
@@ -80,14 +83,14 @@ fn sign(kind: OutlineKind, at: Point) -> Option<Element> {
     Some(Element::path(&[], data).placed(at, 1.0))
 }
 
-/// Draws the label of each quorum, and the sign of a single quorum on each of its members.
+/// Draws the label of each quorum, and its sign on each of its rings.
 #[inline(never)]
-pub fn tags(hues: Hues, floor: &Floor, frame: Frame) -> Element {
+pub(super) fn tags(hues: Hues, floor: &Floor, frame: Frame, marking: Marking) -> Element {
     let mut drawn = Element::default();
     for outline in &floor.outlines {
         let color = color(hues, floor, outline);
-        if let [quorum] = &floor.partial_quorums[..] {
-            for Area { at, .. } in floor.signs(frame, quorum) {
+        if marking == Marking::Rings {
+            for Area { at, .. } in floor.signs(frame, outline.quorum) {
                 let disc = Element::circle(&[], at, SIGN_RADIUS);
                 let seal = Element::new("g", &["seal", color]).with(disc);
                 drawn = drawn.with(seal.with_all(sign(outline.kind, at)));

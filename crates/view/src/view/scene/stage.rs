@@ -164,7 +164,7 @@ impl<P: Described> Stage<P> {
         let network = self.network(moment, placement, focus, &ids);
         let mut floor = Floor::without_quorums(moment.cluster, frame, figures);
         floor.written.extend(&network.sign_areas);
-        floor.mark(frame, P::marked_quorums(moment, placement));
+        let marking = floor.mark(frame, P::marked_quorums(moment, placement));
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
         // If a thread's label has no room, leave the label out, since the table of ballots shows the same information.
@@ -179,7 +179,10 @@ impl<P: Described> Stage<P> {
         let mut items = vec![
             item(Layer::Boundary, network.divider),
             item(Layer::Links, network.links),
-            item(Layer::Quorums, annotations::outlines(hues, &floor).into()),
+            item(
+                Layer::Quorums,
+                annotations::outlines(hues, &floor, marking).into(),
+            ),
             item(Layer::Threads, annotations::threads(&threads).into()),
         ];
         let mut words = Vec::new();
@@ -196,7 +199,7 @@ impl<P: Described> Stage<P> {
         }
         items.push(item(
             Layer::Tags,
-            annotations::tags(hues, &floor, frame).into(),
+            annotations::tags(hues, &floor, frame, marking).into(),
         ));
         items.push(Item {
             index: 1,

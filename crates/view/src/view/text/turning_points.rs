@@ -292,7 +292,7 @@ impl Caption<'_> {
                 tp!("{me} asks the acceptors to vote for {value}.")
             }
             (Some(Unfinished::Ballot(old)), _) => tp!(
-                "{me} has not heard from a quorum in {old}, so it retries with {ballot}.",
+                "{me} has received too few promises or votes in {old}, so it retries with {ballot}.",
                 old = names.ballot(old)
             ),
             (Some(Unfinished::Leader), _) => {
