@@ -129,7 +129,10 @@ impl<'s> Watch<'s> {
         let subjects = notes.iter().flat_map(|note| &note.about);
         // Sort the keys for binary search, because every message of the run is looked up among them.
         let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
-        keys.sort_unstable();
+        keys.sort_by_cached_key(|&(from, to, kind, nth)| {
+            let link = u64::from(from.0) << 16 | u64::from(to.0);
+            (link, (kind as u64) << 32 | u64::from(nth))
+        });
         keys.dedup();
         let wanted = keys
             .into_iter()

@@ -413,7 +413,11 @@ impl Monitor {
         });
         let mut reopened: Vec<OpenProposal> = reopened.collect();
         // `reopened` is two sorted lists, one after the other.
-        reopened.sort_by_cached_key(|open| (open.vote.ballot, open.vote.value));
+        reopened.sort_by_cached_key(|open| {
+            let Vote { ballot, value } = open.vote;
+            let rank = u64::from(ballot.round.0) << 16 | u64::from(ballot.proposer.0);
+            (rank, u64::from(value.0))
+        });
         self.looks += looked;
         for open in &reopened {
             self.count_open(open.vote.value, 1);
