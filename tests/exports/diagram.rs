@@ -386,6 +386,24 @@ fn the_legend_explains_messages_that_do_not_arrive() {
 }
 
 #[test]
+fn the_phases_of_a_duel_are_named_in_a_row_for_each_ballot() {
+    let file = r#"{"version": 1, "processes": [
+        {"id": "P", "roles": ["proposer"]}, {"id": "Q", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}],
+        "script": [{"at": 0, "do": "propose", "process": "P", "value": "tea"},
+            {"at": 10, "do": "propose", "process": "Q", "value": "coffee"}]}"#;
+    let played = Played::of(Scenario::parse(file).unwrap()).unwrap();
+    let svg = export_text(&played, Format::Svg);
+    let document = Document::parse(&svg).unwrap();
+    let row = |name: &str| {
+        let mut texts = document.descendants().filter(|it| it.has_tag_name("text"));
+        let text = texts.find(|it| it.text() == Some(name)).expect(name);
+        text.attribute("y").unwrap()
+    };
+    assert_eq!(row("1.Q asks"), row("1.Q votes"));
+    assert_ne!(row("1.P asks"), row("1.Q asks"));
+}
+
+#[test]
 fn every_promise_that_reports_a_vote_shows_it() {
     let mut total = 0;
     for (id, played) in all_runs() {

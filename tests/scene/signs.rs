@@ -63,19 +63,7 @@ fn both_quorums_of_two_chosen_values_have_a_label_with_a_spoke_to_each_member() 
 }
 
 #[test]
-fn two_quorums_have_rings_and_separate_signs_where_spokes_have_no_room() {
-    let scene = scene(&run_until("why-promise", 60_000), (360.0, 220.0));
-    let center = |sign: &&Element| {
-        ["cx", "cy"].map(|name| attribute(&sign.children[0], name).unwrap().to_owned())
-    };
-    let signs = with_class(&scene, Layer::Tags, "seal");
-    // B is in both quorums, and neither of its signs hides the other.
-    let centers = std::collections::BTreeSet::from_iter(signs.iter().map(center));
-    assert_eq!(centers.len(), 4);
-}
-
-#[test]
-fn the_labels_of_two_chosen_values_cover_nothing() {
+fn two_chosen_values_have_free_labels_and_only_servers_have_signs_instead_of_spokes() {
     let processes = |names: &str, roles: &[&str]| {
         let process = |id| serde_json::json!({ "id": id, "roles": roles });
         Vec::from_iter(names.split_whitespace().map(process))
@@ -107,7 +95,14 @@ fn the_labels_of_two_chosen_values_cover_nothing() {
             let number = |plate, name| attribute(plate, name).unwrap().parse::<f64>().unwrap();
             let plates = with_class(&scene, Layer::Tags, "plate");
             assert_eq!(plates.len(), 2, "{all:?} at {size:?}");
-            let has_spokes = with_class(&scene, Layer::Tags, "seal").is_empty();
+            let signs = with_class(&scene, Layer::Tags, "seal");
+            let center = |sign: &&Element| {
+                ["cx", "cy"].map(|name| attribute(&sign.children[0], name).unwrap().to_owned())
+            };
+            // A member of both quorums has two signs, and neither hides the other.
+            let centers = std::collections::BTreeSet::from_iter(signs.iter().map(center));
+            assert_eq!(centers.len(), signs.len(), "{all:?} at {size:?}");
+            let has_spokes = signs.is_empty();
             let is_servers = all[0]["roles"].as_array().unwrap().len() > 1;
             assert_eq!(has_spokes, !is_servers, "{all:?} at {size:?}");
             let mut taken = Vec::from_iter(

@@ -110,9 +110,9 @@ fn chaos_does_not_begin_by_repairing_the_users_crash() {
     for round in 0..12 {
         let mut user = live();
         user.wait_until("time has passed", |user| user.time() > 50 * round);
-        user.crash("S1");
+        user.crash("A");
         user.edit(ClusterAction::SetChaos(true));
-        let is_up = user.run().cluster().process(user.id("S1")).unwrap().up;
+        let is_up = user.run().cluster().process(user.id("A")).unwrap().up;
         assert!(!is_up, "round {round}");
     }
 }

@@ -5,7 +5,7 @@ pub const STYLE: &str = "\
 .hue-1{stroke-dasharray:8 4}.hue-2{stroke-dasharray:2 4}.hue-3{stroke-dasharray:10 3 2 3}.hue-4{stroke-dasharray:14 5}.hue-5{stroke-dasharray:5 3}
 text{font-size:12px}.lane{font-size:13px;text-anchor:end}.soft{fill:#565e6d}.roles{text-anchor:end;fill:#565e6d}
 .legend text,.phase text,.title{text-anchor:start}.title{font-size:16px;font-weight:600}
-path{fill:none}.lanes{stroke:#d5d1c6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.04}
+path{fill:none}.lanes{stroke:#d5d1c6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.08}
 .nack{color:#565e6d}.beside{color:#6b7280}.outcome,.chosen{color:#855c00}.wrong,.crash,.violated,.crosses{color:#a4262c}.learned,.healed,.moment.restart{color:#1b6e4b}.restart{color:#1d2330}
 .strokes path,.strokes circle{fill:none;stroke:currentColor;stroke-width:1.1}.strokes .two{stroke-width:2}.strokes .nack{stroke-width:1}
 .strokes .head{fill:currentColor;stroke:none}.strokes .open{opacity:.45}.strokes .quiet{stroke-width:.8;stroke-dasharray:none;stroke-opacity:.3;fill-opacity:.3}.strokes .held{stroke-dasharray:1.5 4;stroke-linecap:round}.many .strokes path{stroke-width:.7}.many .strokes .two{stroke-width:1.4}

@@ -14,7 +14,7 @@ const LINE_OFFSET: f64 = 8.5;
 pub const HALF_HEIGHT: f64 = 6.5;
 /// The width of a column of the spatial index.
 const COLUMN_WIDTH: f64 = 64.0;
-/// The most other lines that may pass behind a label, by default.
+/// The most other lines that may pass behind a label, if every message gets one.
 const MAX_LINES_BEHIND: usize = 2;
 /// The candidate positions along a line, as fractions of its length, best first.
 const POSITIONS_ALONG_LINE: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
@@ -34,6 +34,18 @@ const HORIZONTAL_POSITIONS: [(f64, f64, f64, bool); 11] = [
     (1.0, 1.0, 1.0, false),
 ];
 
+/// The messages that get a label.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Labels {
+    /// No message. The lanes are too close for that, so a mark's label also needs a place that no line crosses.
+    None,
+    /// One copy of each broadcast, and one of any replies to a process that have the same label, where no other line
+    /// is in the way.
+    Distinct,
+    /// Every message that has room. The field is the number of strips, which share a budget of tests.
+    All(usize),
+}
+
 #[derive(Clone, Default)]
 struct Column {
     /// The indices of the lines that pass through this column.
@@ -49,10 +61,8 @@ pub struct Space {
     columns: Vec<Column>,
     /// The number of intersection tests that may still be made. Once it is 0, no more labels are placed.
     budget: usize,
-    /// The most other lines that may pass behind the label of a line.
-    pub(super) max_behind_line: usize,
-    /// The most lines that may pass behind any other label.
-    pub(super) max_behind_other: usize,
+    /// Which messages get a label. The fewer they are, the fewer lines may pass behind one.
+    pub(super) labels: Labels,
 }
 
 impl Space {
@@ -67,8 +77,7 @@ impl Space {
             lines: Vec::new(),
             columns: vec![Column::default(); (scale.right / COLUMN_WIDTH) as usize + 2],
             budget,
-            max_behind_line: MAX_LINES_BEHIND,
-            max_behind_other: usize::MAX,
+            labels: Labels::All(1),
         };
         for (index, Way { start, end }) in lines.iter().enumerate() {
             for column in space.columns(start.x.min(end.x), start.x.max(end.x)) {
@@ -112,17 +121,22 @@ impl Space {
             let x = at.x + right * (width / 2.0 + 11.0);
             OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
         };
-        let [above, below, level] = [-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET);
-        // No message passes outside the outermost lanes, and the mark's own line leads there.
+        let mut heights = Vec::from([-1.0, 1.0, 0.0].map(|down| at.y + down * LINE_OFFSET));
+        // No message passes outside the outermost lanes, and the mark's own line leads there. A mark above the lanes
+        // keeps its label there, because at the bottom it would seem to be about another mark.
         let [top, bottom] = [self.corners[0].y + 10.0, self.corners[1].y - 10.0];
-        // A mark above the lanes keeps its label there. At the bottom, it would seem to be about another mark.
-        let bottom = if at.y > top { bottom } else { top };
-        let heights = [above, below, level, top, bottom];
-        let after = self.best(&heights.map(|y| place(1.0, y)), None);
+        if self.labels == Labels::Distinct && at.y > top {
+            heights.extend([top, bottom]);
+        }
+        let places =
+            |right, heights: &[f64]| Vec::from_iter(heights.iter().map(|&y| place(right, y)));
+        let after = self.best(&places(1.0, &heights), None);
         if after.is_some() || only_after {
             return after;
         }
-        self.best(&heights.map(|y| place(-1.0, y)), None)
+        // Before the mark are the messages that led to it. The label may move down a little to avoid them.
+        heights.extend([2.0, 4.0, 6.0].map(|down| at.y + down * LINE_OFFSET));
+        self.best(&places(-1.0, &heights), None)
     }
 
     /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own
@@ -151,7 +165,11 @@ impl Space {
         let is_inside =
             x - wide >= low.x && x + wide <= far.x && y - high >= low.y && y + high <= far.y;
         is_inside.then_some(())?;
-        let most = own.map_or(self.max_behind_other, |_| self.max_behind_line);
+        let most = match (self.labels, own) {
+            (Labels::None, _) | (Labels::Distinct, Some(_)) => 0,
+            (Labels::All(_), Some(_)) => MAX_LINES_BEHIND,
+            (_, None) => usize::MAX,
+        };
         // Collect the lines instead of counting them, because one line may appear in several columns.
         let mut behind = Vec::new();
         for column in self.columns(x - wide, x + wide) {

@@ -20,6 +20,7 @@ use crate::view::time_scale::TimeScale;
 use super::bands::{Band, phases};
 use super::boxes::OrientedBox;
 use super::lanes::Lanes;
+pub use super::space::Labels;
 use super::space::Space;
 use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
@@ -39,18 +40,6 @@ const MAX_LABELED: usize = 160;
 pub const MAX_ARROWHEADS: usize = 500;
 /// The most intersection tests that placing the labels of a whole diagram may take.
 pub(crate) const BUDGET: usize = 40_000_000;
-
-/// The messages that get a label.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Labels {
-    /// No message. The lanes are too close for that, so a mark's label also needs a place that no line crosses.
-    None,
-    /// One copy of each broadcast, and one of any replies to a process that have the same label, where no other line
-    /// is in the way.
-    Distinct,
-    /// Every message that has room. The field is the number of strips, which share the `BUDGET`.
-    All(usize),
-}
 
 /// A part of a diagram in which time is linear.
 pub struct Strip<'a, P: Described> {
@@ -111,7 +100,7 @@ impl<'a, P: Described> Strip<'a, P> {
     }
 
     /// Draws a bar for each phase of each ballot, with its name if there is room. A ballot that overlaps another moves
-    /// to the second row, and one that overlaps two is left out.
+    /// up a row, and one that overlaps two is left out.
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
         let bands = phases::<P>(&mut self.strokes.iter().copied(), MAX_PHASES).unwrap_or_default();
@@ -125,7 +114,7 @@ impl<'a, P: Described> Strip<'a, P> {
             rows[row] = Some(*band);
             let [from, to] = [band.start, band.end]
                 .map(|time| within(scale.x(time as f64), scale.left, scale.right));
-            let top = scale.top - HEADER + PHASE_ROW * row as f64;
+            let top = scale.top - PHASE_ROW * (row + 1) as f64;
             let area = Element::new("rect", &[])
                 .length("x", from)
                 .length("y", top)
@@ -197,18 +186,15 @@ impl<'a, P: Described> Strip<'a, P> {
 
     /// Draws the labels. Returns the labels of messages, and the labels of marks with the indices of their events.
     pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
-        let (mut strokes, budget) = match labels {
+        let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
             _ if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
             Labels::Distinct | Labels::None => (&[][..], BUDGET),
         };
         let lines = strokes.iter().map(|it| self.line(it)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
-        match labels {
-            Labels::None => (strokes, space.max_behind_other) = (&[], 0),
-            Labels::Distinct => space.max_behind_line = 0,
-            Labels::All(_) => {}
-        }
+        space.labels = labels;
+        let strokes = if labels == Labels::None { &[] } else { strokes };
         // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])
             .filter(|it| labels != Labels::Distinct || it.len() <= MAX_LABELED);
