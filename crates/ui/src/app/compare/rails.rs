@@ -25,7 +25,7 @@ use crate::view::time_scale::TimeScale;
 /// The lane height, in pixels, below which there is no room for labels.
 const READABLE: f64 = 13.0;
 /// The lane height, in pixels, below which the names do not fit in a single column.
-const NAMED: f64 = 10.0;
+const NAMED: f64 = 12.0;
 /// The width of a column of short names, in pixels.
 const COLUMN: f64 = 30.0;
 /// The maximum length of a lane's name, in characters.

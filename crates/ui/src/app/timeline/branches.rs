@@ -1,5 +1,4 @@
-//! The controls for a run's branches: a small tree, and buttons to rename, delete and compare them. A command
-//! given in the past opens a new *branch* of the run.
+//! The buttons that rename, delete and compare a run's branches. A command given in the past opens a new *branch*.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,47 +10,8 @@ use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
 use crate::base::i18n::translate;
 use crate::base::t;
-use crate::history::{Branch, Run, RunId, Session};
-use crate::view::geometry::{Point, px};
-use crate::view::time_scale::TimeScale;
+use crate::history::{Run, RunId, Session};
 use crate::view::title::of_branch as name;
-
-/// The height of a branch in the tree, in pixels.
-pub const ROW: f64 = 6.0;
-/// The maximum number of branches that the tree draws.
-pub const MAX_DRAWN: usize = 6;
-
-/// Returns the number of rows that the tree needs.
-pub fn rows(run: &Run) -> usize {
-    match run.branches().len() {
-        1 => 0,
-        count => count.min(MAX_DRAWN),
-    }
-}
-
-/// Draws each branch as a line from its fork to its end.
-pub fn draw(run: &Run, scale: &TimeScale) -> Html {
-    let rows = rows(run);
-    let row = |index: usize| 6.0 + index as f64 * ROW;
-    let branches = run.branches();
-    let line = |(index, branch): (usize, &Branch)| {
-        let inside = |time: f64| scale.x(time).max(scale.left).min(scale.right);
-        let from = inside(branch.fork().time.0 as f64);
-        let to = inside(branch.end().time.0 as f64);
-        let parent = branch.parent();
-        let above = branches.iter().position(|other| Some(other.id()) == parent);
-        let y = row(index);
-        let start = Point {
-            x: from,
-            y: above.map_or(y, row),
-        };
-        // Give a branch without events a minimum length, so that it is visible.
-        let d = format!("M{start}V{}H{}", px(y), px(to.max(from + 3.0)));
-        let shown = branch.id() == run.branch().id();
-        html! { <path class={classes!("branch", shown.then_some("shown"))} {d} /> }
-    };
-    branches.iter().enumerate().take(rows).map(line).collect()
-}
 
 /// Draws the controls that rename and delete the shown branch.
 pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {

@@ -42,6 +42,19 @@ const LEAST_LANE: f64 = 12.0;
 /// The height of the time axis.
 const AXIS: f64 = 18.0;
 
+/// The view that the user has picked.
+#[derive(Clone, Copy)]
+struct Picked {
+    view: View,
+    /// The author's view at that time. A change of it overrides the pick.
+    authors: Option<View>,
+}
+
+thread_local! {
+    /// The pick outlives the panel, which is removed while another tab is open.
+    static PICKED: Cell<Option<Picked>> = const { Cell::new(None) };
+}
+
 /// The props of [`Timeline`].
 #[derive(Properties, PartialEq, Clone)]
 pub struct TimelineProps {
@@ -57,13 +70,13 @@ pub struct TimelineProps {
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let (playback, dispatch) = (use_throttled(&props.playback, READABLE), &props.dispatch);
-    // The user's pick, and the author's view at that time. A change of that view overrides the pick.
-    let picked = use_state_eq(|| None::<(View, Option<View>)>);
+    let render = use_force_update();
     let shared = playback.session.clone();
     let session = shared.borrow();
     let (run, authors) = (session.run(), chosen_view(session.run()));
     let votes = Active::view_of_votes(&run.scenario().setup, run.cluster());
-    let own = picked.filter(|it| it.1 == authors).map(|it| it.0);
+    let picked = PICKED.get().filter(|it| it.authors == authors);
+    let own = picked.map(|it| it.view);
     let view = own
         .or(authors.filter(|it| it.is_diagram()))
         .filter(|view| view.suits(votes));
@@ -74,8 +87,11 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         View::Sequence
     });
     let button = |it: View| {
-        let picked = picked.setter();
-        let onclick = Callback::from(move |_| picked.set(Some((it, authors))));
+        let render = render.clone();
+        let onclick = Callback::from(move |_| {
+            PICKED.set(Some(Picked { view: it, authors }));
+            render.force_update();
+        });
         html! { <button type="button" aria-pressed={(it == view).to_string()} {onclick}>{ label(it) }</button> }
     };
     let views = [Some(View::Sequence), votes, Some(View::Cluster)]
@@ -218,17 +234,11 @@ fn use_lit(painter: &Rc<Painter>) -> UseStateHandle<Option<MessageId>> {
     lit
 }
 
-/// Returns the height above the first lane.
-fn top(run: &Run) -> f64 {
-    let rows = branches::rows(run) as f64 * branches::ROW;
-    HEADER + if rows > 0.0 { rows + 8.0 } else { 2.0 }
-}
-
 /// Returns the mapping of times and lanes to pixels. The lanes share the available height, down to a minimum.
 fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
     let lanes = run.scenario().setup.processes.len();
     let left = if size.compact() { 48.0 } else { 84.0 };
-    let top = top(run);
+    let top = HEADER + 2.0;
     let room = size.height - top - AXIS;
     let right = size.width - 8.0;
     TimeScale {
@@ -349,7 +359,6 @@ fn picture(
             { for outcomes.map(|(_, label)| markup(label)) }
             // Covers the lines that begin before the visible range, so that the names stay readable.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
-            { branches::draw(run, &scale) }
             <g>{ shared(0, &margin.names) }</g>
             <g class="ticks">{ ticks(&scale, axis) }</g>
             if let Some(stroke) = pointed {
