@@ -114,8 +114,8 @@ impl Space {
             .or_else(|| self.best(&places(&line, width / 2.0, true), None))
     }
 
-    /// Reserves the best position for a label of this width beside a mark. It follows the mark if it can, because before
-    /// it, it would tell of an event that has not happened yet. With `only_after`, it has to.
+    /// Reserves the best position for a label of this width beside a mark. It follows the mark if it can, because
+    /// before it, it would tell of an event that has not happened yet. With `only_after`, it has to.
     pub fn beside_mark(&mut self, at: Point, width: f64, only_after: bool) -> Option<OrientedBox> {
         let place = |right: f64, y| {
             let x = at.x + right * (width / 2.0 + 11.0);
