@@ -65,6 +65,8 @@ const minifyStyle = (/** @type {string} */ css) =>
 const TRANSFORMS = [
   [/[\\/]playground[-_]\w+\.js$/, guardTranslation],
   [/[\\/]www[\\/]embed\.js$/, source => source.replace(/(?<=const STYLE = `)[^`]+/, minifyStyle)],
+  // The parser's debug log is for Node.js, so it never runs in a browser.
+  [/[\\/]@lezer[\\/]lr[\\/]dist[\\/]index\.js$/, source => source.replaceAll('if (verbose', 'if (false')],
   // The bindings never load this file, but a user's bundler looks for it.
   [/[\\/]emscripten-module[\w.]*\.mjs$/, source => source.replaceAll('emscripten-module.wasm', 'quickjs.wasm')],
 ];
