@@ -1,6 +1,7 @@
 // @ts-check
 // Completes the site after Trunk has built the WebAssembly. Trunk calls this after each build.
 
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,6 +24,13 @@ const ASSETS = {
 };
 
 for (const [name, source] of Object.entries(ASSETS)) copyFileSync(join(MODULES, source), join(folder, name));
+if (process.env.TRUNK_PROFILE === 'release') {
+  // The engine is already optimized, but it too compresses better with similar functions together.
+  const engine = join(folder, 'quickjs.wasm');
+  const tools = [join(import.meta.dirname, 'function-order.mjs'), join(MODULES, '.bin/wasm-opt')];
+  const options = ['--quiet', '--enable-bulk-memory', '--enable-nontrapping-float-to-int'];
+  execFileSync(process.execPath, [...tools, `--output=${engine}`, engine, ...options], { stdio: 'inherit' });
+}
 shortenImports();
 const tags = compileCatalogs();
 const { entry, app } = await buildScripts(tags, lowerStyles());

@@ -108,7 +108,7 @@ const file = output.replace('--output=', '');
 const module = readFileSync(file);
 const imports = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter(({ kind }) => kind === 'function');
 appendFileSync(file, nameSection(imports.length, placesOf(bodiesOf(module))));
+const features = options.filter(option => option.startsWith('--enable-'));
 // Without these levels, wasm-opt would write the code less compactly than it has read it.
-execFileSync(wasmOpt, [output, file, '--optimize-level=2', '--shrink-level=2', '--reorder-functions-by-name'], {
-  stdio: 'inherit',
-});
+const levels = ['--optimize-level=2', '--shrink-level=2'];
+execFileSync(wasmOpt, [output, file, ...features, ...levels, '--reorder-functions-by-name'], { stdio: 'inherit' });
