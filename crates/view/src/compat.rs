@@ -10,7 +10,7 @@ use crate::simulation::{Cluster, Envelope, Event, Names, Process, ProcessSpec};
 use crate::view::area::Area;
 use crate::view::cards::Cards;
 use crate::view::description::{Described as _, Moment, Placement};
-use crate::view::diagram::strip::{BUDGET, is_in, place_labels, segment};
+use crate::view::diagram::strip::{BUDGET, Labels, is_in, place_labels, segment};
 use crate::view::diagram::{OrientedBox, Space, Stroke};
 use crate::view::face::card::{card, diamond};
 use crate::view::face::parts::Face;
@@ -138,7 +138,7 @@ pub fn lines<'a>(
 ) -> Vec<Line> {
     let strokes = Vec::from_iter(strokes.filter(|it| is_in(it, scale)));
     let lines = strokes.iter().map(|it| segment(it, scale)).collect();
-    let mut space = Space::new(scale, f64::MAX, lines, BUDGET);
+    let mut space = Space::new(scale, f64::MAX, lines, Labels::All(1), BUDGET);
     for at in taken {
         space.take(OrientedBox::level(at, (6.5, 6.5)));
     }

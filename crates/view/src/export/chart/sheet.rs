@@ -32,7 +32,7 @@ pub struct Footer {
     pub quorums: Option<String>,
     /// The notes, each with the number of events before it.
     pub notes: Vec<(usize, String)>,
-    /// The number of events in the run.
+    /// The number of events after which the outcome holds.
     pub events: usize,
 }
 

@@ -66,6 +66,10 @@ impl<'a, P: Described> Source<'a, P> {
 
     /// Returns the footer. `shows_choice` says that the picture already has a chosen value.
     pub fn footer(&self, shows_choice: bool) -> Footer {
+        let violated = self
+            .events
+            .iter()
+            .rposition(|it| matches!(it.fact, Fact::Violated { .. }));
         Footer {
             outcome: self
                 .status()
@@ -73,7 +77,7 @@ impl<'a, P: Described> Source<'a, P> {
             warning: broken_rules(self.setup),
             quorums: unusual_quorums(self.setup),
             notes: self.notes.clone(),
-            events: self.events.len(),
+            events: violated.map_or(self.events.len(), |index| index + 1),
         }
     }
 

@@ -5,7 +5,7 @@ use crate::base::i18n::translate;
 use crate::base::{ProcessId, mark, t};
 use crate::simulation::{Setup, shorten, visible};
 use crate::view::description::Described;
-use crate::view::diagram::{Diagram, Fate, Sign, Stroke};
+use crate::view::diagram::{Diagram, Fate, Stroke, strip};
 use crate::view::element::Element;
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
@@ -19,13 +19,6 @@ const KINDS: [(&str, &str); 3] = [
     ("two", mark!("thick: Accept and Accepted")),
     ("nack", mark!("gray: Nack")),
 ];
-const SIGNS: [(Sign, &str); 5] = [
-    (Sign::Chosen, mark!("a value is chosen")),
-    (Sign::Learned, mark!("a value is learned")),
-    (Sign::Crash, mark!("a crash")),
-    (Sign::Restart, mark!("a restart")),
-    (Sign::Violated, mark!("an invariant is violated")),
-];
 
 fn strokes_group(sample: Element) -> Element {
     Element::new("g", &["strokes"]).with(sample)
@@ -35,14 +28,6 @@ fn strokes_group(sample: Element) -> Element {
 fn unusual_lines<M>(strokes: &[Stroke<M>]) -> Vec<(Element, &'static str)> {
     let has = |fate| strokes.iter().any(|it| it.fate == fate && it.from != it.to);
     let mut entries = Vec::new();
-    if strokes.iter().any(|it| it.fate == Fate::Lost) {
-        let line = strokes_group(Element::path(&[CLASSES[0]], "M0 0H44"));
-        let cross = Element::path(&["crosses"], "M41-3l6 6m0-6l-6 6");
-        entries.push((
-            Element::default().with_all([line, cross]),
-            t!("a message is lost"),
-        ));
-    }
     if has(Fate::Held) {
         let line = Element::path(&[CLASSES[0], "two", "held"], "M0 0H48");
         entries.push((strokes_group(line), t!("dotted: sent, but not delivered")));
@@ -99,14 +84,8 @@ pub fn legend<P: Described>(
     for (sample, says) in unusual_lines(diagram.strokes()) {
         add(sample, says);
     }
-    for (sign, says) in SIGNS {
-        if diagram.marks().iter().any(|mark| mark.sign == sign) {
-            let ((class, data), at) = (sign.drawn(), Point { x: 24.0, y: 0.0 });
-            add(
-                Element::path(&["mark", class], data).placed(at, 1.0),
-                translate(says),
-            );
-        }
+    for (sample, says) in strip::legend(diagram) {
+        add(sample, says);
     }
     if !axis.cuts.is_empty() {
         add(

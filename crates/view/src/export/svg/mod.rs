@@ -244,7 +244,9 @@ fn annotate<P: Described>(
             .chain(outcomes.into_iter().map(|(_, it)| it)),
     );
     let marks = strip.marks.iter();
-    parts.extend(marks.map(|(mark, _)| with_tooltip("", tooltip(mark.event), strip.mark(mark))));
+    parts.extend(
+        marks.map(|(mark, fact)| with_tooltip("", tooltip(mark.event), strip.mark(mark, fact))),
+    );
     labeled
 }
 

@@ -63,3 +63,19 @@ pub(crate) fn phases<'a, P: Described<Message: 'a>>(
     }
     Some(bands)
 }
+
+/// Returns a row for each of these phases, so that none overlaps another. A ballot keeps its row if it can.
+pub(super) fn rows(bands: &[Band]) -> Vec<usize> {
+    let mut last_in_row: Vec<Band> = Vec::new();
+    let row_of = |band: &Band| {
+        let own = last_in_row.iter().position(|it| it.ballot == band.ballot);
+        let free = || last_in_row.iter().position(|it| it.end <= band.start);
+        let Some(row) = own.or_else(free) else {
+            last_in_row.push(*band);
+            return last_in_row.len() - 1;
+        };
+        last_in_row[row] = *band;
+        row
+    };
+    bands.iter().map(row_of).collect()
+}

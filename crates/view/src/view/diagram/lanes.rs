@@ -41,6 +41,18 @@ impl Lanes {
         Self { rows }
     }
 
+    /// Puts all processes on one lane.
+    pub fn merged(setup: &Setup) -> Self {
+        let rows = vec![ProcessId(0); setup.processes.len()];
+        Self { rows }
+    }
+
+    /// Returns the number of lanes.
+    pub fn count(&self) -> usize {
+        let below = self.rows.iter().map(|row| usize::from(row.0) + 1);
+        below.max().unwrap_or_default()
+    }
+
     /// Returns the index of a process's lane.
     pub fn row(&self, id: ProcessId) -> ProcessId {
         self.rows[usize::from(id.0)]

@@ -9,6 +9,8 @@
 //! | `strip` | draws the diagram as SVG elements |
 //! | `lanes` | orders the lanes by role |
 //! | `bands` | finds the time span of each ballot's phase 1 and phase 2, which are shaded |
+//! | `signs` | explains the marks in a legend |
+//! | `storyline` | draws only a run's turning points, on one lane |
 //! | `space` | places labels so that they do not overlap |
 //! | `boxes` | tests whether the rotated rectangles around labels intersect |
 //! | `lines` | finds the message whose line is nearest to the mouse pointer |
@@ -20,7 +22,9 @@ mod boxes;
 pub mod lanes;
 mod lines;
 mod past;
+mod signs;
 mod space;
+mod storyline;
 #[doc(hidden)]
 pub mod strip;
 
@@ -103,6 +107,11 @@ pub enum Sign {
 }
 
 impl Sign {
+    /// Returns how far the middle of the symbol is below its origin, in pixels.
+    fn depth(self) -> f64 {
+        if self == Sign::Violated { 8.0 } else { 0.0 }
+    }
+
     /// Returns the mark's CSS class, and its SVG path data around the origin.
     pub fn drawn(self) -> (&'static str, &'static str) {
         match self {

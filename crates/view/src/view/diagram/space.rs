@@ -37,8 +37,6 @@ const HORIZONTAL_POSITIONS: [(f64, f64, f64, bool); 11] = [
 /// The messages that get a label.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Labels {
-    /// No message. The lanes are too close for that, so a mark's label also needs a place that no line crosses.
-    None,
     /// One copy of each broadcast, and one of any replies to a process that have the same label, where no other line
     /// is in the way.
     Distinct,
@@ -62,12 +60,18 @@ pub struct Space {
     /// The number of intersection tests that may still be made. Once it is 0, no more labels are placed.
     budget: usize,
     /// Which messages get a label. The fewer they are, the fewer lines may pass behind one.
-    pub(super) labels: Labels,
+    labels: Labels,
 }
 
 impl Space {
     /// Creates the space of a strip with this many lanes and these lines.
-    pub fn new(scale: &TimeScale, lanes: f64, lines: Vec<Way>, budget: usize) -> Self {
+    pub fn new(
+        scale: &TimeScale,
+        lanes: f64,
+        lines: Vec<Way>,
+        labels: Labels,
+        budget: usize,
+    ) -> Self {
         let corner = |x, y| Point { x, y };
         let mut space = Self {
             corners: [
@@ -77,7 +81,7 @@ impl Space {
             lines: Vec::new(),
             columns: vec![Column::default(); (scale.right / COLUMN_WIDTH) as usize + 2],
             budget,
-            labels: Labels::All(1),
+            labels,
         };
         for (index, Way { start, end }) in lines.iter().enumerate() {
             for column in space.columns(start.x.min(end.x), start.x.max(end.x)) {
@@ -166,7 +170,7 @@ impl Space {
             x - wide >= low.x && x + wide <= far.x && y - high >= low.y && y + high <= far.y;
         is_inside.then_some(())?;
         let most = match (self.labels, own) {
-            (Labels::None, _) | (Labels::Distinct, Some(_)) => 0,
+            (Labels::Distinct, Some(_)) => 0,
             (Labels::All(_), Some(_)) => MAX_LINES_BEHIND,
             (_, None) => usize::MAX,
         };

@@ -17,21 +17,22 @@ use crate::view::letters::{bold_width, width};
 use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
 
-use super::bands::{Band, phases};
+use super::bands::{phases, rows};
 use super::boxes::OrientedBox;
 use super::lanes::Lanes;
+pub use super::signs::legend;
 pub use super::space::Labels;
 use super::space::Space;
 use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
-/// The height of a row of phases, in pixels.
+/// The greatest height of a row of phases, in pixels.
 const PHASE_ROW: f64 = 20.0;
-/// The height of the space above the lanes for two rows of phases.
+/// The height of the space above the lanes for the phases.
 pub const HEADER: f64 = 2.0 * PHASE_ROW;
 /// The most phases that are drawn. If a strip has more, none is drawn.
 const MAX_PHASES: usize = 16;
 /// The font size of labels, in pixels.
-const FONT_SIZE: f64 = 12.0;
+pub(super) const FONT_SIZE: f64 = 12.0;
 /// The most characters of a value in a label.
 const MAX_VALUE_LENGTH: usize = 16;
 /// If a strip has more messages than this, `Labels::Distinct` labels none of them. The same limit applies to marks.
@@ -99,51 +100,49 @@ impl<'a, P: Described> Strip<'a, P> {
         }
     }
 
-    /// Draws a bar for each phase of each ballot, with its name if there is room. A ballot that overlaps another moves
-    /// up a row, and one that overlaps two is left out.
+    /// Draws a bar for each phase of each ballot, with its name if there is room. Ballots that overlap get different
+    /// rows, which share the header's height.
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
         let bands = phases::<P>(&mut self.strokes.iter().copied(), MAX_PHASES).unwrap_or_default();
-        // The last band of each row.
-        let mut rows: [Option<Band>; 2] = [None; 2];
-        Element::default().with_all(bands.iter().filter_map(|band| {
-            let is_own = |last: &Option<Band>| last.is_some_and(|it| it.ballot == band.ballot);
-            let is_free = |last: &Option<Band>| last.is_none_or(|it| it.end <= band.start);
-            let own = rows.iter().position(is_own);
-            let row = own.or_else(|| rows.iter().position(is_free))?;
-            rows[row] = Some(*band);
+        let rows = rows(&bands);
+        let count = rows.iter().max().map_or(0, |last| last + 1);
+        let height = PHASE_ROW.min(HEADER / count as f64);
+        Element::default().with_all(bands.iter().zip(rows).map(|(band, row)| {
             let [from, to] = [band.start, band.end]
                 .map(|time| within(scale.x(time as f64), scale.left, scale.right));
-            let top = scale.top - PHASE_ROW * (row + 1) as f64;
+            let top = scale.top - height * (row + 1) as f64;
             let area = Element::new("rect", &[])
                 .length("x", from)
                 .length("y", top)
                 .length("width", (to - from - 2.0).max(1.0))
-                .length("height", PHASE_ROW - 2.0)
-                .length("rx", 5.0);
+                .length("height", height * 0.9)
+                .length("rx", height / 4.0);
             let ballot = self.names.ballot_text(band.ballot);
             let name = match band.votes {
                 true => t!("{ballot} votes"),
                 false => t!("{ballot} asks"),
             };
-            let fits = |name: &String| to - from > width(name, FONT_SIZE) + 8.0;
+            let fits =
+                |name: &String| height > FONT_SIZE && to - from > width(name, FONT_SIZE) + 8.0;
             let name = [name, ballot].into_iter().find(fits);
-            let bar = Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
+            let baseline = top + height * 0.45 + 4.0;
+            Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
                 .with(area)
-                .with_all(name.map(|name| text("", from + 4.0, top + 13.0, name)));
-            Some(bar)
+                .with_all(name.map(|name| text("", from + 4.0, baseline, name)))
         }))
     }
 
     /// Draws a mark. A chosen value, or a mark that concerns the whole cluster, also gets a line through all lanes.
-    pub fn mark(&self, mark: &Mark) -> Element {
+    pub fn mark(&self, mark: &Mark, fact: &Fact<P>) -> Element {
+        let wrong = class_if(is_rival(fact), "wrong");
         let (at, (class, data)) = (self.point(mark), mark.sign.drawn());
         let line = (mark.process.is_none() || mark.sign == Sign::Chosen).then(|| {
             let (top, bottom) = (self.scale.top, self.scale.y(self.lanes()));
             let data = format!("M{} {}V{}", px(at.x), px(top), px(bottom));
-            Element::path(&["moment", class], &data)
+            Element::path(&["moment", class, wrong], &data)
         });
-        let sign = Element::path(&["mark", class], data).placed(at, 1.0);
+        let sign = Element::path(&["mark", class, wrong], data).placed(at, 1.0);
         Element::default()
             .with_all(line)
             .with_all((!mark.is_of_network()).then_some(sign))
@@ -164,7 +163,7 @@ impl<'a, P: Described> Strip<'a, P> {
         }
         Element::default()
             .with(Element::path(&["moment", "crash"], &data))
-            .with_all(self.marks.iter().map(|(mark, _)| self.mark(mark)))
+            .with_all(self.marks.iter().map(|(mark, fact)| self.mark(mark, fact)))
     }
 
     /// Draws the arrowheads of the messages that end in the strip.
@@ -189,12 +188,10 @@ impl<'a, P: Described> Strip<'a, P> {
         let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
             _ if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
-            Labels::Distinct | Labels::None => (&[][..], BUDGET),
+            Labels::Distinct => (&[][..], BUDGET),
         };
         let lines = strokes.iter().map(|it| self.line(it)).collect();
-        let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
-        space.labels = labels;
-        let strokes = if labels == Labels::None { &[] } else { strokes };
+        let mut space = Space::new(&self.scale, self.lanes(), lines, labels, budget);
         // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])
             .filter(|it| labels != Labels::Distinct || it.len() <= MAX_LABELED);
@@ -210,16 +207,21 @@ impl<'a, P: Described> Strip<'a, P> {
         let marks = [false, true].into_iter().flat_map(of_kind);
         let mut previous = None;
         let outcomes = Vec::from_iter(marks.filter_map(|(mark, fact)| {
-            let (class, says) = self.outcome(fact)?;
+            let (class, mut says) = self.outcome(fact)?;
             let (at, width) = (self.point(mark), bold_width(&says, FONT_SIZE));
             // Before its mark, a violation would seem to blame the messages there, and a label that reaches back to the
             // previous outcome would seem to be about that.
             let reaches_back = previous
                 .replace(at.x)
                 .is_some_and(|x| at.x - x < width + 2.0 * FONT_SIZE);
-            let only_after = matches!(fact, Fact::Violated { .. }) || reaches_back;
-            let place = space.beside_mark(at, width, only_after)?;
-            Some((mark.event, label(&["says", "outcome", class], place, says)))
+            let blames = matches!(fact, Fact::Violated { .. });
+            let only_after = blames || reaches_back;
+            let mut place = space.beside_mark(at, width, only_after);
+            if place.is_none() {
+                says = self.brief_outcome(fact)?;
+                place = space.beside_mark(at, bold_width(&says, FONT_SIZE), blames);
+            }
+            Some((mark.event, label(&["says", "outcome", class], place?, says)))
         }));
         let is_all = matches!(labels, Labels::All(_));
         let texts = |stroke: &Stroke<P::Message>| self.texts(stroke, is_all);
@@ -243,7 +245,7 @@ impl<'a, P: Described> Strip<'a, P> {
     }
 
     /// Returns the CSS class and the text of a mark's label, if it has one.
-    fn outcome(&self, fact: &Fact<P>) -> Option<(&'static str, String)> {
+    pub(super) fn outcome(&self, fact: &Fact<P>) -> Option<(&'static str, String)> {
         let (vote, before) = match fact {
             Fact::Chosen { vote, before, .. } => (vote, before),
             Fact::Violated { invariant } => {
@@ -258,9 +260,18 @@ impl<'a, P: Described> Strip<'a, P> {
         let value = self.names.value_text(vote.value);
         Some(match before {
             None => ("", t!("“{value}” is chosen")),
-            Some(before) if before.value == vote.value => ("", t!("“{value}” is chosen again")),
-            Some(_) => ("wrong", t!("“{value}” is chosen too")),
+            Some(_) if is_rival(fact) => ("wrong", t!("“{value}” is chosen too")),
+            Some(_) => ("", t!("“{value}” is chosen again")),
         })
+    }
+
+    /// Returns the label of a mark that has no room for its full one.
+    pub(super) fn brief_outcome(&self, fact: &Fact<P>) -> Option<String> {
+        match fact {
+            Fact::Chosen { vote, .. } => Some(self.names.value_text(vote.value)),
+            Fact::Violated { .. } => Some(t!("violation").into()),
+            _ => None,
+        }
     }
 
     fn style(&self, stroke: &Stroke<P::Message>) -> Style {
@@ -283,6 +294,11 @@ impl<'a, P: Described> Strip<'a, P> {
         texts.dedup();
         texts
     }
+}
+
+/// Returns whether an event chooses a value although a different one is chosen.
+pub fn is_rival<P: Described>(fact: &Fact<P>) -> bool {
+    matches!(fact, Fact::Chosen { vote, before: Some(before), .. } if before.value != vote.value)
 }
 
 /// Places a label for each message, using the first of its `texts` that has room. A message whose label repeats an

@@ -285,6 +285,27 @@ fn each_ballot_has_two_phases_and_they_do_not_overlap() {
 }
 
 #[test]
+fn every_overlapping_ballot_gets_a_row_and_keeps_it() {
+    let phase = |proposer, votes, start, end| Band {
+        ballot: Ballot {
+            round: Round(1),
+            proposer: ProcessId(proposer),
+        },
+        votes,
+        start,
+        end,
+    };
+    let phases = [
+        phase(0, false, 0, 50),
+        phase(1, false, 0, 60),
+        phase(2, false, 10, 70),
+        phase(2, true, 70, 90),
+        phase(3, false, 80, 95),
+    ];
+    assert_eq!(super::bands::rows(&phases), [0, 1, 2, 2, 0]);
+}
+
+#[test]
 fn causal_past_of_a_proposer_includes_what_its_acceptors_received() {
     let diagram = diagram("late-proposer");
     let strokes = diagram.strokes();

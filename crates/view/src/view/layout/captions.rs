@@ -40,8 +40,9 @@ pub const SIDES: usize = 5;
 const NEIGHBOR_LINES: usize = 2;
 
 /// Returns how far each caption line may extend to either side: up to a neighbor's shape, or halfway to a neighbor's
-/// caption.
+/// caption. No line reaches further than the one above it.
 pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; SIDES] {
+    let mut least = f64::INFINITY;
     std::array::from_fn(|index| {
         let line = at.y + shape.half_height() + FIRST + LINE * index as f64;
         let beside = figures.iter().filter_map(|(other, its)| {
@@ -60,7 +61,8 @@ pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; S
             let meets = (0..NEIGHBOR_LINES).any(|index| (baseline(index) - line).abs() < LINE);
             meets.then_some(apart / 2.0)
         });
-        beside.fold(f64::INFINITY, f64::min)
+        least = beside.fold(least, f64::min);
+        least
     })
 }
 
@@ -102,11 +104,11 @@ mod tests {
     fn lines_at_the_same_height_each_get_half_the_distance() {
         let free = f64::INFINITY;
         let (one, other) = (circle(100.0, 100.0), circle(200.0, 100.0));
-        assert_eq!(reach(&[one, other], one), [50.0, 50.0, free, free, free]);
+        assert_eq!(reach(&[one, other], one), [50.0; SIDES]);
         // The first line of the lower process is level with the second line of the upper one.
         let lower = circle(200.0, 117.0);
         assert_eq!(reach(&[one, lower], one)[..3], [70.0, 50.0, 50.0]);
-        assert_eq!(reach(&[one, lower], lower)[..2], [50.0, free]);
+        assert_eq!(reach(&[one, lower], lower)[..2], [50.0, 50.0]);
         let high = circle(180.0, 60.0);
         assert_eq!(reach(&[one, high], one), [free; SIDES]);
     }

@@ -216,7 +216,8 @@ impl Setting {
         let label = match (setup.heartbeat, setup.retry.backoff) {
             (Some(_), _) => mark!("Election timeout"),
             (None, Backoff::None) => return None,
-            (None, _) => mark!("Retry timeout"),
+            (None, Backoff::Fixed) => mark!("Retry timeout"),
+            (None, Backoff::Random) => mark!("Base retry timeout"),
         };
         let target = Target::Timing(|it, chosen| it.timeout = chosen.unwrap_or(it.timeout));
         let offered = &[150, 300, 600, 1_200];

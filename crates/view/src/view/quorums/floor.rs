@@ -83,9 +83,16 @@ impl<'a> Floor<'a> {
         let down = cluster.processes().filter(|(_, process)| !process.up);
         let down = down.filter_map(|(id, _)| {
             let figure = figures.get(usize::from(id.0))?;
-            // A crashed process says "down" below itself even in a row that has no other captions.
-            if is_crowd && frame.upright() && frame.has_names() && !frame.has_captions() {
-                return Some(captions_of(figure));
+            // A crashed process says "down" below itself even in a row that has no other captions. Any others move
+            // down a line.
+            if is_crowd && frame.upright() && frame.has_names() {
+                let mut area = captions_of(figure);
+                area.at.y += if frame.has_captions() {
+                    captions::LINE
+                } else {
+                    0.0
+                };
+                return Some(area);
             }
             frame.down_label(*figure)
         });
@@ -154,8 +161,7 @@ impl<'a> Floor<'a> {
     }
 
     fn members(&self, quorum: usize) -> Vec<(Point, Shape)> {
-        let members = self.partial_quorums[quorum].members.iter();
-        members.map(|id| self.figures[usize::from(id.0)]).collect()
+        outlines::members(&self.partial_quorums[quorum], self.figures)
     }
 
     /// Returns the areas of the signs on the rings of the quorum with this index. Only a quorum that has chosen a value
@@ -174,7 +180,8 @@ impl<'a> Floor<'a> {
         let (members, taken) = (self.members(tag.quorum), self.taken());
         let mut own = members.clone();
         for later in tag.quorum + 1..self.outlines.len() {
-            own.retain(|figure| !self.members(later).contains(figure));
+            let covered = self.members(later);
+            own.retain(|figure| !covered.contains(figure));
         }
         let free = [&own, &members]
             .into_iter()

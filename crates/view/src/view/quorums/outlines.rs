@@ -86,7 +86,7 @@ pub fn outlines(
             true => OutlineKind::Chosen,
             false => OutlineKind::Forming,
         };
-        let members = Vec::from_iter(quorum.members.iter().map(|id| figures[usize::from(id.0)]));
+        let members = members(quorum, figures);
         let tag = Tag::new(label(names, quorum, frame), index, kind);
         let tag = tag.beside(&members, frame, &taken);
         taken.extend(tag.as_ref().map(|tag| tag.area));
@@ -98,6 +98,11 @@ pub fn outlines(
         tags.extend(tag);
     }
     (drawn, tags)
+}
+
+/// Returns the figures of a quorum's members.
+pub(super) fn members(quorum: &PartialQuorum, figures: &[(Point, Shape)]) -> Vec<(Point, Shape)> {
+    Vec::from_iter(quorum.members.iter().map(|id| figures[usize::from(id.0)]))
 }
 
 /// Returns the path data of a ring around each of these processes.

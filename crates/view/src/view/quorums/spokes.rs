@@ -47,10 +47,11 @@ impl Fan {
         let at = Way { start, end }.at(0.5);
         let toward = Point { x, y };
         let mut taken = Vec::from_iter(taken.iter().map(|area| area.grown(MARGIN)));
-        for clearance in CLEARANCES {
+        let room = across.max(down);
+        for clearance in CLEARANCES.into_iter().filter(|&it| it < room) {
             taken.push(quorum.grown(clearance));
             let label = nearest_free(Area { at, ..label }, &taken, frame);
-            let is_between = (clearance..across.max(down)).contains(&gap(label, quorum, toward));
+            let is_between = (clearance..room).contains(&gap(label, quorum, toward));
             if is_between && taken.iter().all(|area| label.covers(area) == 0.0) {
                 return Some(Self {
                     label,

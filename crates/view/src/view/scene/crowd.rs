@@ -263,10 +263,16 @@ impl Figure<'_> {
             let is_repeated = std::mem::replace(&mut above, ballot.clone()) == ballot;
             if let Some(ballot) = ballot.filter(|_| is_wide(line)) {
                 match (value, &line.0[..]) {
-                    // A vote keeps its ballot and shortens its value, unless the promise above it shows that ballot.
+                    // A vote keeps its ballot, unless the promise above it shows that ballot, or only the ballot keeps
+                    // the value from being whole.
                     (Some(Token::Value(value)), _) if !is_repeated => {
-                        let room = room.saturating_sub(columns(&ballot.to_string()) + 1);
-                        *line = phrase![Token::Value(fitting_value(&value, room)), " ", ballot];
+                        let beside = room.saturating_sub(columns(&ballot.to_string()) + 1);
+                        let shown = fitting_value(&value, beside);
+                        *line = if shown != *value && fitting_value(&value, room) == *value {
+                            phrase![Token::Value(value)]
+                        } else {
+                            phrase![Token::Value(shown), " ", ballot]
+                        };
                         continue;
                     }
                     (_, [_, .., Token::Words(_), Token::Ballot(..)]) => {

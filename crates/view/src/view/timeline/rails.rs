@@ -15,7 +15,7 @@ const NAME_HEIGHT: f64 = 24.0;
 /// The gap between the two futures.
 const FUTURE_GAP: f64 = 12.0;
 /// The minimum and maximum height of a lane.
-const LANE_HEIGHTS: (f64, f64) = (7.0, 26.0);
+const LANE_HEIGHTS: (f64, f64) = (7.0, 44.0);
 /// The trunk's minimum and maximum fraction of the width: enough to be readable, and no more than the futures.
 const TRUNK_SHARES: (f64, f64) = (0.25, 0.5);
 /// The trunk's fraction of the width if the runs diverge at time 0, so that its lanes are still visible.

@@ -297,7 +297,12 @@ impl<'a, P: Described> Builder<'a, P> {
         let adoption = attempt.adoption.take()?;
         let (text, tone) = self.source.adoption(attempt.proposer, &adoption, false);
         self.lanes.columns[to].heading = Some((text, color_of(tone)));
-        let &(lane, _) = attempt.reports.iter().find(|it| it.1 == adoption.vote)?;
+        // Among equal votes, take the first acceptor's, as the stage and the ballot table do.
+        let equal = attempt
+            .reports
+            .iter()
+            .filter(|(_, vote)| *vote == adoption.vote);
+        let lane = equal.map(|&(lane, _)| lane).min()?;
         // Under a broken rule, an acceptor can report a higher ballot than it voted in.
         let was_cast = |&&(vote, at, _): &&(Vote, usize, usize)| {
             at == lane && vote.value == adoption.vote.value && vote.ballot <= adoption.vote.ballot

@@ -8,6 +8,7 @@ use crate::scenario::LIVE;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
 use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol, Target};
 use crate::view::protocols::single::MESSAGES;
+use crate::view::style::Outline;
 
 use super::steps;
 
@@ -69,7 +70,13 @@ fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
         all.push((Symbol::Countdown("timer lease"), mark!("lease or grant")));
         all.push((Symbol::Circle("lease", 2), "Grant"));
     }
-    all.extend(MESSAGES);
+    // Clients' messages have the shapes of phase 2.
+    let has_clients = setup.processes.iter().any(|it| it.roles.client);
+    all.extend(MESSAGES.map(|(symbol, name)| match symbol {
+        Symbol::Message(Outline::Square, false) if has_clients => (symbol, "Accept / Request"),
+        Symbol::Message(Outline::Square, true) if has_clients => (symbol, "Accepted / Reply"),
+        _ => (symbol, name),
+    }));
     all
 }
 
