@@ -204,6 +204,12 @@ impl Page {
         .await;
     }
 
+    /// Opens the Diagram tab at its timed view.
+    pub async fn show_timed_diagram(&self) {
+        self.show_tab("Diagram").await;
+        self.click_button("Timed").await;
+    }
+
     /// Closes the panel, if it is open.
     pub async fn close_panel(&self) {
         let script = "document.querySelector('.sheet:not([hidden]) > header button')?.click();
@@ -234,9 +240,9 @@ impl Page {
         result
     }
 
-    /// Returns the options of the branch switch. A run gets a new branch whenever the user rewinds it and then acts.
+    /// Returns the branches in their menu. A run gets a new branch whenever the user rewinds it and then acts.
     pub async fn branches(&self) -> Vec<String> {
-        self.eval("return [...document.querySelectorAll('.branch-switch option')].map(e => e.textContent)").await
+        self.eval("return [...document.querySelectorAll('.branch-switch [aria-pressed]')].map(e => e.textContent)").await
     }
 
     /// Returns the center of the first element that matches `selector`.

@@ -21,8 +21,8 @@ use crate::view::frame::View;
 use crate::view::profile::Timing;
 
 use super::{
-    BranchRef, Dialog, Experiment, HistoryEntry, Screen, StageItem, Tab, TeachAction, Tool,
-    TraceAction,
+    BranchRef, Dialog, Experiment, HistoryEntry, PickedDiagram, Screen, StageItem, Tab,
+    TeachAction, Tool, TraceAction,
 };
 
 /// An input to the reducer: a user's gesture, a tick of the clock, or a request from the host page of an embed.
@@ -340,6 +340,8 @@ pub enum ViewAction {
     SetTool(Tool),
     /// Opens the panel at a tab.
     ShowTab(Tab),
+    /// Picks the view of the Diagram tab.
+    PickDiagram(PickedDiagram),
     /// Opens the model checker, and starts it.
     StartCheck,
     /// Closes the panel.
@@ -423,6 +425,7 @@ impl Action {
                 Self::View(
                     ViewAction::SetView(_)
                         | ViewAction::ShowTab(_)
+                        | ViewAction::PickDiagram(_)
                         | ViewAction::StartCheck
                         | ViewAction::ClosePanel
                         | ViewAction::ShowBallots(_)

@@ -101,7 +101,20 @@ pub struct Panels {
     pub check_requests: u32,
     /// Whether the user has asked for a failing run, so that a counterexample opens at once in the sandbox.
     pub seeks_failure: bool,
+    /// The view that the user has picked in the Diagram tab.
+    pub diagram: Option<PickedDiagram>,
     pub(super) turn: Option<Turn>,
+}
+
+/// A view of the Diagram tab. It applies until another run is shown, or the run's author chooses another view.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PickedDiagram {
+    /// The view.
+    pub view: crate::scenario::View,
+    /// The run that was shown.
+    pub run: RunId,
+    /// The view that the author had chosen.
+    pub authored: Option<crate::scenario::View>,
 }
 
 /// What the sandbox remembers besides its runs.

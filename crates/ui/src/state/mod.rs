@@ -59,6 +59,7 @@ pub use editing::advice::Advice;
 pub use editing::cluster::crash_or_restart;
 pub use editing::new_run::has_paxos_servers;
 pub use edition::{enable_tools, has_tools};
+pub use features::PickedDiagram;
 pub use lessons::course::CoursePosition;
 pub use lessons::demo::front_frame;
 pub use lessons::exercise::Suggestion;

@@ -217,6 +217,7 @@ impl Page {
                     self.stage.selected = None;
                 }
             }
+            ViewAction::PickDiagram(picked) => self.panels.diagram = Some(picked),
             ViewAction::StartCheck => self.start_check(),
             ViewAction::ClosePanel => self.set_tab(None),
             ViewAction::ShowBallots(open) => {

@@ -287,7 +287,7 @@ fn the_panel_stays_open_beside_a_card_and_is_remembered() {
     browser_test(async |page| {
         open_sandbox(&page, (1280, 800), "Let me build").await;
         page.click_button("Diagram").await;
-        let only_diagram = "document.querySelector('svg.diagram')?.checkVisibility() && !document.querySelector('.log')";
+        let only_diagram = "document.querySelector('paxos-diagram')?.checkVisibility() && !document.querySelector('.log')";
         let node = page.position_of("B").await;
         page.right_click(node).await;
         let crash = page.position_of_button("Crash B").await;
@@ -365,7 +365,7 @@ fn a_pointer_drags_crashes_and_drops_and_a_new_branch_moves_no_control() {
             page.tap(pointer, page.position_of("A").await).await;
             page.wait_until("A is down", async |page| !page.is_up("A").await)
                 .await;
-            assert_eq!(page.options("Branch").await.len(), 2);
+            assert_eq!(page.branches().await.len(), 2);
             assert_eq!(transport_areas(&page).await, before, "at {size:?}");
             page.clear_storage().await;
         }

@@ -87,6 +87,18 @@ fn url_compares_a_run_with_and_without_a_rule() {
 }
 
 #[test]
+fn on_a_phone_each_run_is_one_line_with_labeled_turning_points() {
+    browser_test(async |page| {
+        page.set_viewport(360, 780).await;
+        page.open(BROKEN).await;
+        let rival = "[...document.querySelectorAll('.rails .wrong .says')].some(it => it.textContent.includes('World'))";
+        wait_for_js(&page, "the second value has a label", rival).await;
+        let script = "return document.querySelectorAll('.rails .lane, .rails .strokes').length";
+        assert_eq!(page.eval::<usize>(script).await, 0);
+    });
+}
+
+#[test]
 fn both_explanations_and_the_message_labels_fit_on_a_laptop() {
     browser_test(async |page| {
         page.set_viewport(1280, 800).await;

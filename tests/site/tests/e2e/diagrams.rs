@@ -53,6 +53,21 @@ fn the_panel_starts_with_the_sequence_of_a_script_and_seeks() {
 }
 
 #[test]
+fn the_picked_view_lasts_until_another_run_is_shown() {
+    browser_test(async |page| {
+        page.open_in_sandbox("?scenario=duel").await;
+        page.show_tab("Diagram").await;
+        wait_for(&page, CHART).await;
+        page.click_button("Timed").await;
+        page.show_tab("Rules").await;
+        page.show_tab("Diagram").await;
+        wait_for(&page, "document.querySelector('svg.diagram')").await;
+        page.click_button("Add acceptor").await;
+        wait_for(&page, CHART).await;
+    });
+}
+
+#[test]
 fn the_right_arrow_key_reaches_steps_that_a_program_has_not_played() {
     browser_test(async |page| {
         let page = code_editor::open(page, "one-acceptor").await;

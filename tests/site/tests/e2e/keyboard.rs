@@ -185,6 +185,8 @@ async fn assert_dialog_returns_focus(page: &Page, button: &str) {
 
 async fn step_back_in_diagram(page: &Page) {
     page.show_tab_by_key("Diagram").await;
+    page.tab_to("Timed").await;
+    page.press_key(key::ENTER).await;
     page.tab_to("Time").await;
     let moment = async |page: &Page| -> String {
         page.eval("return document.activeElement.ariaValueText")

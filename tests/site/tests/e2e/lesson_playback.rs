@@ -206,7 +206,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
         is_lesson(lesson_number("late-proposer")).await;
         page.go_to_step(7).await;
         wait_for_note(&page, 6).await;
-        page.show_tab("Diagram").await;
+        page.show_timed_diagram().await;
         page.wait_until("the diagram is open", async |page| {
             page.eval("return document.querySelector('svg.diagram text') !== null")
                 .await

@@ -114,7 +114,7 @@ fn client_replies_are_linearizable() {
             .await;
         let sound = "return document.querySelector('[data-linearizable]').dataset.linearizable";
         assert_eq!(page.eval::<String>(sound).await, "true");
-        page.show_tab("Diagram").await;
+        page.show_timed_diagram().await;
         let lines = "return [...document.querySelectorAll('.diagram .strokes .beside')]
             .every(line => getComputedStyle(line).visibility === 'visible')";
         assert!(page.eval::<bool>(lines).await, "client messages are drawn");

@@ -266,7 +266,7 @@ fn only_a_horizontal_swipe_on_the_diagram_changes_the_time() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         let time = page.time().await;
-        page.show_tab("Diagram").await;
+        page.show_timed_diagram().await;
         swipe(&page, 5, -120).await;
         page.assert_stable("the time", Duration::from_millis(300), async |page| {
             page.time().await

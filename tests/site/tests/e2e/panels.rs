@@ -142,7 +142,7 @@ fn state_panel_marks_changes_and_counts_message_delays() {
 fn time_is_scrubbed_by_pointer_and_by_keys() {
     browser_test(async |page| {
         let end = play_to_end(&page).await;
-        page.show_tab("Diagram").await;
+        page.show_timed_diagram().await;
         let script = "document.querySelector('svg.diagram').focus(); return null";
         page.eval::<()>(script).await;
         page.press_key(key::LEFT).await;

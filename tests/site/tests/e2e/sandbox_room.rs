@@ -99,8 +99,7 @@ fn a_new_cluster_does_not_start_behind_a_phones_sheet() {
 fn the_diagram_labels_a_choice_only_after_it_has_happened() {
     browser_test(async |page| {
         page.open_in_sandbox("?scenario=hello&speed=50").await;
-        page.show_tab("Diagram").await;
-        page.click_button("Timed").await;
+        page.show_timed_diagram().await;
         page.click_button("Play").await;
         let label = "document.querySelector('.diagram .says.outcome')";
         wait_for_js(&page, "the choice has a label", label).await;

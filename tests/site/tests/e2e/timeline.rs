@@ -16,7 +16,7 @@ fn diagram_filter_follows_a_process_until_it_is_removed() {
     browser_test(async |page| {
         page.open("").await;
         page.step().await;
-        page.show_tab("Diagram").await;
+        page.show_timed_diagram().await;
         let shown = async |page: &Page| -> String {
             page.eval("const list = document.querySelector('select[aria-label=Show]'); return list.selectedOptions[0]?.textContent ?? 'nothing'").await
         };
@@ -56,7 +56,8 @@ fn acting_in_the_past_opens_a_branch_and_the_old_future_stays() {
         })
         .await;
         assert!(page.has_event("A crashes").await);
-        page.select_option("Branch", 0).await;
+        page.click_button("Branch 2").await;
+        page.click_button("Branch 1").await;
         page.wait_until("A never crashed", async |page| {
             !page.has_event("A crashes").await
         })

@@ -51,7 +51,7 @@ fn Figure(props: &AppProps) -> Html {
     let stage = stage_of(&page, &painter, &dispatch, &svg, place);
     html! {
         <>
-            { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default(), place) }
+            { embedded(&page, &dispatch, &painter.0, &svg, &stage, place) }
             <HostBridge {page} {dispatch} {wanted} />
         </>
     }

@@ -57,11 +57,17 @@ pub fn Compare(props: &CompareProps) -> Html {
     // Show the scrubber without the diagram in a small embed, and for a pair, whose runs have no events in common.
     let alone = embed.is_some_and(|controls| controls != Controls::Full)
         || (PARTS.pair.pair_title)(page).is_some();
-    let rails = scrubber::rails(&side_by_side.comparison, size);
+    let lanes = scrubber::lanes(&side_by_side.comparison, size);
+    let has_lanes = lanes.is_some();
+    let rails = scrubber::rails(
+        &side_by_side.comparison,
+        size.width,
+        lanes.unwrap_or([1; 2]),
+    );
     // The diagram does not depend on the displayed time, so memoize it.
     let comparison = ByAddress(side_by_side.comparison.clone());
     let drawing = use_memo((comparison.clone(), rails.clone(), alone), |_| {
-        (!alone).then(|| rails::draw(&comparison.0, &rails))
+        (!alone).then(|| rails::draw(&comparison.0, &rails, has_lanes))
     });
     // Memoize the header too, which would otherwise list all rules again at each event.
     let header = use_memo((comparison, page.dialog), |_| match embed {
@@ -80,6 +86,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         animator: &animator,
         dispatch,
         area,
+        has_lanes,
     };
     let class = screen_class(embed);
     let shown = embed != Some(Controls::None);

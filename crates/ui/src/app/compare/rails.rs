@@ -3,6 +3,8 @@
 //!
 //! Time runs to the right. Each process has a horizontal *lane*, each message is a *stroke* between two lanes, and a
 //! *mark* is a symbol for an event on a lane. `Rails` has the coordinates. The `parting` is where the runs diverge.
+//!
+//! Where the lanes would be too close to read, each run is a *storyline* with only its turning points.
 
 use std::ops::Range;
 
@@ -22,12 +24,6 @@ use crate::view::letters::width;
 use crate::view::rails::{Rails, ends_in_trunk};
 use crate::view::time_scale::TimeScale;
 
-/// The lane height, in pixels, below which there is no room for labels.
-const READABLE: f64 = 13.0;
-/// The lane height, in pixels, below which the names do not fit in a single column.
-const NAMED: f64 = 12.0;
-/// The width of a column of short names, in pixels.
-const COLUMN: f64 = 30.0;
 /// The maximum length of a lane's name, in characters.
 const MAX_NAME_CHARS: usize = 8;
 /// The maximum number of messages that are drawn. A reader could not tell more apart.
@@ -36,9 +32,10 @@ const MAX_MESSAGES: usize = 3_000;
 const MAX_MARKS: usize = 150;
 
 /// Draws the diagram. It does not depend on the displayed time.
-pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
+pub fn draw(comparison: &Comparison, rails: &Rails, has_lanes: bool) -> Html {
     let diagrams = (comparison.sides.each_ref()).map(|side| Diagram::of_events(side.events()));
-    let orders = (comparison.sides.each_ref()).map(|side| Lanes::of(&side.run.scenario().setup));
+    let order = if has_lanes { Lanes::of } else { Lanes::merged };
+    let orders = (comparison.sides.each_ref()).map(|side| order(&side.run.scenario().setup));
     let same = match &comparison.parting {
         Some(parting) => parting.event,
         None => usize::MAX,
@@ -51,6 +48,7 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
         trunk_order: &orders[0],
         side,
         same,
+        has_lanes,
     };
     html! {
         <>
@@ -102,6 +100,7 @@ struct Part<'a> {
     side: usize,
     /// The number of events that both runs share.
     same: usize,
+    has_lanes: bool,
 }
 
 impl Part<'_> {
@@ -117,32 +116,30 @@ impl Part<'_> {
         left.id_of(name).map(|id| self.trunk_order.y(id))
     }
 
+    /// Returns the messages that are drawn in the trunk, or else those in this run's future.
+    fn strokes(&self, of_trunk: bool) -> Vec<&Stroke> {
+        let is_shared = |it: &Stroke| self.rails.futures.is_none() || ends_in_trunk(it, self.same);
+        let is_drawn = |it: &&Stroke| self.has_lanes && is_shared(it) == of_trunk;
+        self.diagram.strokes().iter().filter(is_drawn).collect()
+    }
+
+    /// Draws the name of each process before its lane, if it has its own.
+    fn names(&self, scale: &TimeScale) -> Option<Html> {
+        let setup = &self.its().run.scenario().setup;
+        let name = |id| markup(&lane_name(setup, self.order, scale, id, MAX_NAME_CHARS));
+        self.has_lanes.then(|| setup.ids().map(name).collect())
+    }
+
     /// Draws the events that both runs share.
     fn trunk(&self) -> Html {
         let scale = &self.rails.trunk;
         let setup = &self.its().run.scenario().setup;
-        let is_same =
-            |stroke: &&Stroke| self.rails.futures.is_none() || ends_in_trunk(stroke, self.same);
-        let strokes: Vec<&Stroke> = self.diagram.strokes().iter().filter(is_same).collect();
-        // If the lanes are too close together, their names alternate between two columns.
-        let name = |id: ProcessId| match scale.down >= NAMED {
-            true => lane_name(setup, self.order, scale, id, MAX_NAME_CHARS),
-            false => {
-                let left = scale.left - f64::from(self.order.row(id).0 % 2) * COLUMN;
-                lane_name(
-                    setup,
-                    self.order,
-                    &TimeScale { left, ..*scale },
-                    id,
-                    MAX_NAME_CHARS / 2,
-                )
-            }
-        };
+        let lane_of = |id| lane_path(scale, self.order.row(id));
         html! {
             <g class="trunk">
-                { markup(&strip::lanes(setup, scale)) }
-                { for setup.ids().map(|id| markup(&name(id))) }
-                { markup(&self.draw(&strokes, scale, 0..self.same)) }
+                <path class="lanes" d={setup.ids().map(lane_of).collect::<String>()} />
+                { self.names(scale) }
+                { markup(&self.draw(&self.strokes(true), scale, 0..self.same)) }
             </g>
         }
     }
@@ -161,21 +158,15 @@ impl Part<'_> {
                 .map(|known| self.rails.branching(self.side, known, row));
             curve.unwrap_or_default() + &lane_path(scale, row)
         };
-        let strokes = self.diagram.strokes().iter();
-        let strokes: Vec<&Stroke> = strokes
-            .filter(|stroke| !ends_in_trunk(stroke, self.same))
-            .collect();
         // Whether the run has a violation after all of its events.
         let wrong = self.its().standing(usize::MAX).wrong;
-        let high = setup.processes.len() as f64 * scale.down;
-        // A process that is not in the trunk gets its name where its lane begins.
-        let new = setup.ids().filter(|&id| self.known(id).is_none());
+        let high = self.order.count() as f64 * scale.down;
         html! {
             <g class={classes!("future", wrong.then_some("wrong"))}>
                 <rect x={px(scale.left)} y={px(scale.top - 22.0)} width={px(scale.right - scale.left + 12.0)} height={px(high + 24.0)} rx="8" />
                 <path class="lanes" d={setup.ids().map(lane_of).collect::<String>()} />
-                { for new.map(|id| markup(&lane_name(setup, self.order, scale, id, MAX_NAME_CHARS))) }
-                { markup(&self.draw(&strokes, scale, self.same..usize::MAX)) }
+                { markup(&self.draw(&self.strokes(false), scale, self.same..usize::MAX)) }
+                { self.names(scale) }
                 <text class="which" x={px(scale.left + 10.0)} y={px(scale.top - 6.0)}>{ &self.its().name }</text>
             </g>
         }
@@ -214,12 +205,11 @@ impl Part<'_> {
                 .filter(|it| events.contains(&it.sent)),
             &mut marks.map(|&mark| (mark, &recorded[mark.event].fact)),
         );
-        let has_heads = scale.down >= READABLE && strokes.len() <= strip::MAX_ARROWHEADS;
-        let labels = match scale.down >= READABLE {
-            true => Labels::Distinct,
-            false => Labels::None,
-        };
-        let (labels, outcomes) = strip.labels(labels);
+        if !self.has_lanes {
+            return strip.storyline();
+        }
+        let has_heads = strokes.len() <= strip::MAX_ARROWHEADS;
+        let (labels, outcomes) = strip.labels(Labels::Distinct);
         let outcomes = outcomes.into_iter().map(|(_, it)| it);
         Element::default().with_all([
             Element::new("g", &["strokes"])

@@ -24,17 +24,27 @@ const TRACK: f64 = 28.0;
 const TOP: f64 = 56.0;
 /// The left margin, for the Play button and the process names below it.
 const LEFT: f64 = 76.0;
+/// The most height below the track. The lanes are then 13 pixels apart if there are `MAX_LANES`.
+const ROOM: f64 = 220.0;
+/// The most processes that get a lane each.
+const MAX_LANES: usize = 6;
 
-/// Returns the layout of the diagram in an area of this size.
-pub fn rails(comparison: &Comparison, size: Frame) -> Rails {
+/// Returns the number of processes in each run, if an area of this size has room for a lane per process.
+pub fn lanes(comparison: &Comparison, size: Frame) -> Option<[usize; 2]> {
     let count = |side: &Side| side.run.scenario().setup.processes.len();
+    let counts = comparison.sides.each_ref().map(count);
+    let fits = !size.compact() && counts.iter().all(|&it| it <= MAX_LANES);
+    fits.then_some(counts)
+}
+
+/// Returns the layout of the diagram with these numbers of lanes, in an area of this width.
+pub fn rails(comparison: &Comparison, width: f64, lanes: [usize; 2]) -> Rails {
     let room = Room {
-        sides: (LEFT, size.width - 20.0),
+        sides: (LEFT, width - 20.0),
         top: TOP,
-        bottom: size.height - 8.0,
+        bottom: TOP + ROOM,
     };
     let parting = comparison.parting.as_ref().map(|parting| parting.at);
-    let lanes = comparison.sides.each_ref().map(count);
     Rails::new(room, lanes, parting, comparison.end)
 }
 
@@ -47,6 +57,8 @@ pub struct Scrubber<'a> {
     pub dispatch: &'a Dispatch,
     /// The reference of the container.
     pub area: NodeRef,
+    /// Whether the diagram has a lane per process.
+    pub has_lanes: bool,
 }
 
 impl Scrubber<'_> {
@@ -63,7 +75,7 @@ impl Scrubber<'_> {
         };
         let onpointer = self.seek(rails.clone());
         html! {
-            <div class={classes!("scrubber", alone.then_some("alone"))} ref={&self.area}>
+            <div class={classes!("scrubber", (!self.has_lanes).then_some("merged"), alone.then_some("alone"))} ref={&self.area}>
                 { play.draw(self.page, self.dispatch) }
                 <svg class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label={t!("Time in both runs")}
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}

@@ -18,21 +18,20 @@ use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Page, Tab, has_tools, violation};
-use crate::app::timeline::{chart, chosen_view};
+use crate::app::timeline::{chart, chosen_view, timeline};
 use crate::app::widgets::buttons::press;
 use crate::base::t;
 use crate::view::address::Controls;
 
 use super::bar::{bar, open, open_in_playground};
 
-/// Draws an embed with the controls that its URL asks for. `timeline` is shown only with full controls.
+/// Draws an embed with the controls that its URL asks for.
 pub fn embedded(
     page: &Page,
     dispatch: &Dispatch,
     painter: &Rc<Painter>,
     svg: &NodeRef,
     stage: &Html,
-    timeline: &Html,
     place: TablePlace,
 ) -> Html {
     let kind = page.embed.unwrap_or_default();
@@ -75,7 +74,7 @@ pub fn embedded(
             </div>
             if full {
                 { controls(page, dispatch, painter) }
-                if has_diagram { { timeline.clone() } }
+                if has_diagram { { timeline(page, dispatch, painter) } }
                 <div class="onward">
                     <button type="button" aria-expanded={has_diagram.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
                     { open(page) }

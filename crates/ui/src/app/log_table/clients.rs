@@ -73,7 +73,7 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         let described = Vec::from_iter(described.map(|(_, its)| describe(run, its)));
         let name = &setup.spec(client).name;
         html! {
-            <li data-client={name.to_string()}>
+            <li data-client={name.to_string()} data-heading={t!("replies")}>
                 <b>{ shorten_name(name, 6) }</b>
                 <svg role="img" aria-label={t!("Operations, latest first: {operations}", operations = described.join("; "))}>{ for of_client().map(bar) }</svg>
             </li>

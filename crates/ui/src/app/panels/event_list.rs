@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::{lowercase, store_typed};
 use crate::app::widgets::buttons::press;
 use crate::base::{shorten, t};
+use crate::diagram::strip::is_rival;
 use crate::history::{Run, RunId};
 use crate::record::event_name;
 use crate::simulation::Event as RunEvent;
@@ -280,7 +281,7 @@ impl Rows<'_> {
             changed_nothing(&event.fact).then_some("unneeded"),
             is_last.then_some("last"),
             ahead.then_some("ahead"),
-            wrong.map(|_| "violated"),
+            (wrong.is_some() || is_rival(&event.fact)).then_some("violated"),
         );
         let onclick = press(self.dispatch, Action::Time(TimeAction::SeekEvent(index)));
         html! {

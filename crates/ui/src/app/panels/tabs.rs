@@ -15,7 +15,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Painter, PainterProps};
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dialog, Dispatch, Page, Tab, ViewAction};
-use crate::app::timeline::Timeline;
+use crate::app::timeline::timeline;
 use crate::app::widgets::buttons::{close_button, press};
 use crate::app::widgets::calm::{calm, calm_if, throttled};
 use crate::base::i18n::translate;
@@ -189,9 +189,7 @@ fn content(tab: Tab, props: &PainterProps) -> Html {
             html! { <div class="lists">{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</div> }
         }
         Tab::State => process_states(page),
-        Tab::Diagram => {
-            html! { <Timeline playback={page.playback()} forecast={ByAddress(page.forecast())} dispatch={dispatch.clone()} painter={painter.clone()} /> }
-        }
+        Tab::Diagram => timeline(page, dispatch, &painter.0),
         Tab::Rules => (PARTS.side.rules)(page, dispatch),
         Tab::Text => (PARTS.side.text)(page, dispatch),
         Tab::Settings => settings(page, dispatch),

@@ -15,6 +15,7 @@ use crate::app::state::{
 };
 use crate::base::{decimal, hundredths, t};
 
+use super::branches::branch_menu;
 use super::painter::Painter;
 use super::scrubber::scrubber;
 use crate::app::browser::dom::find;
@@ -24,9 +25,8 @@ use crate::app::widgets::calm::calm;
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
 use crate::app::widgets::play_button::PlayButton;
-use crate::history::{Branch, BranchId, Run};
+use crate::history::Run;
 use crate::scenario::text::EMPTY_NOTE;
-use crate::view::title::{branch_label, of_branch};
 
 /// The playback speeds.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
@@ -39,7 +39,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html
             { scrubber(page, dispatch, painter) }
             // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
-            { calm(page, dispatch, branch_switch) }
+            { calm(page, dispatch, branch_menu) }
             { calm(page, dispatch, options) }
             if page.embed.is_some() { { undo_and_redo(page, dispatch) } }
         </div>
@@ -97,26 +97,6 @@ pub fn options(page: &Page, dispatch: &Dispatch) -> Html {
             { speed(page, dispatch) }
             if page.embed.is_none() && page.is_sandbox() { { manual_switch(page, dispatch) }{ add_note(page, dispatch) } }
         </div>
-    }
-}
-
-/// Draws the dropdown of branches. While there is only one, it is invisible but keeps its room.
-fn branch_switch(page: &Page, dispatch: &Dispatch) -> Html {
-    let run = &*page.run();
-    if run.branches().len() < 2 {
-        return html! { <span class="branch-switch" /> };
-    }
-    let option = |it: &Branch| (it.id().0.to_string().into(), branch_label(run, it).into());
-    let options = Vec::from_iter(run.branches().iter().map(option));
-    let onchoose = sender(dispatch, |id: String| {
-        let id = BranchId(id.parse().ok()?);
-        Some(Action::History(HistoryAction::ShowBranch(id)))
-    });
-    html! {
-        <span class="branch-switch" title={t!("Acting in the past began a new branch. The old one is kept.")}>
-            { icon(icondata_lu::LuGitBranch) }<b aria-hidden="true">{ of_branch(run.branch()) }</b>
-            <Choice label={t!("Branch")} value={run.branch().id().0.to_string()} {options} {onchoose} />
-        </span>
     }
 }
 

@@ -31,7 +31,7 @@ use crate::app::sandbox::next_actions::NextActions;
 use crate::app::state::{
     Dispatch, Editing, Lessons, ManualDelivery, Page, Screen, Tab, enable_tools, has_paxos_servers,
 };
-use crate::app::timeline::{Timeline, chart};
+use crate::app::timeline::chart;
 use crate::app::use_session;
 use crate::app::widgets::calm::throttled;
 use crate::base::t;
@@ -67,11 +67,10 @@ fn App(props: &AppProps) -> Html {
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg, place);
     if !alone {
-        let timeline = html! { <Timeline playback={snapshot.playback()} forecast={ByAddress(snapshot.forecast())} dispatch={dispatch.clone()} painter={painter.clone()} /> };
         return html! {
             <>
                 if snapshot.unavailable.is_none() { { before } }
-                { embedded(&snapshot, &dispatch, &painter.0, &svg, &stage, &timeline, place) }
+                { embedded(&snapshot, &dispatch, &painter.0, &svg, &stage, place) }
                 { around }
             </>
         };
@@ -80,10 +79,8 @@ fn App(props: &AppProps) -> Html {
         return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
-    // The table shares the sandbox's column only with the tabs that can spare the room.
-    let has_room = snapshot
-        .tab()
-        .is_none_or(|it| builds && matches!(it, Tab::Events | Tab::Text));
+    // The table shares the sandbox's column only with the script, which can spare the room.
+    let has_room = snapshot.tab().is_none_or(|it| builds && it == Tab::Text);
     let has_table = place == TablePlace::SideColumn && snapshot.shows_ballots() && has_room;
     let table = has_table.then(|| {
         let painter = painter.clone();

@@ -321,8 +321,10 @@ fn anchor(
             Some(Area { at, w: 8.0, h: 8.0 })
         }
         StageItem::Message(_) => {
-            let Flight { trajectory, .. } = flights.iter().find(|it| it.appearance.is_selected)?;
-            Some(trajectory.label_area(trajectory.pose.at))
+            let flight = flights.iter().find(|it| it.appearance.is_selected)?;
+            // A selected message shows its label, even if it is otherwise a marker.
+            let (at, (w, h)) = (flight.trajectory.pose.at, flight.trajectory.half);
+            Some(Area { at, w, h })
         }
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::widgets::drawing::shared;
+use crate::app::widgets::drawing::{markup, shared};
 use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{self, strokes, unscaled};
 use crate::diagram::{Diagram, Filter, Stroke, past, path, tick};
@@ -119,4 +119,12 @@ fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
 pub fn find(diagram: &Diagram, id: MessageId) -> Option<&Stroke> {
     // Search from the end, because the message is usually one of the latest.
     diagram.strokes().iter().rfind(|stroke| stroke.id == id)
+}
+
+/// Draws a legend entry for each kind of mark in the diagram.
+pub fn legend(diagram: &Diagram) -> Html {
+    let entry = |(sign, means): (Element, &'static str)| {
+        html! { <li><svg viewBox="15 -8 18 16" aria-hidden="true"><g class="diagram">{ markup(&sign) }</g></svg>{ means }</li> }
+    };
+    Html::from_iter(strip::legend(diagram).into_iter().map(entry))
 }

@@ -13,16 +13,17 @@ use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::browser::wheel::use_wheel;
+use crate::app::playback::branches;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Dispatch, Forecast, Playback};
-use crate::app::widgets::buttons::toggle;
+use crate::app::state::{Action, Dispatch, Forecast, Page, PickedDiagram, Playback, ViewAction};
+use crate::app::widgets::buttons::{press, toggle};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::drawing::{markup, shared};
 use crate::base::t;
 use crate::diagram::strip::{HEADER, Labels, Strip, sentence};
 use crate::diagram::{Filter, Stroke};
 use crate::history::Run;
-use crate::scenario::View;
+use crate::scenario::{TRACE, View};
 use crate::simulation::{MessageId, Millis, Names};
 use crate::view::description::Described;
 use crate::view::frame::Frame;
@@ -30,9 +31,8 @@ use crate::view::geometry::{px, within};
 use crate::view::time_scale::TimeScale;
 use crate::view::wrong_line::wrong_line;
 
-use super::branches;
 use super::chart::{chart, chosen_view};
-use super::drawing::{find, highlighted, ticks};
+use super::drawing::{find, highlighted, legend, ticks};
 use super::gestures::Gestures;
 use super::margin::{ALL, Margin, filter};
 use super::time_window::{TimeWindow, default_span};
@@ -42,56 +42,53 @@ const LEAST_LANE: f64 = 12.0;
 /// The height of the time axis.
 const AXIS: f64 = 18.0;
 
-/// The view that the user has picked.
-#[derive(Clone, Copy)]
-struct Picked {
-    view: View,
-    /// The author's view at that time. A change of it overrides the pick.
-    authors: Option<View>,
-}
-
-thread_local! {
-    /// The pick outlives the panel, which is removed while another tab is open.
-    static PICKED: Cell<Option<Picked>> = const { Cell::new(None) };
-}
-
 /// The props of [`Timeline`].
 #[derive(Properties, PartialEq, Clone)]
-pub struct TimelineProps {
-    pub playback: Playback,
+struct TimelineProps {
+    playback: Playback,
     /// Where the run is heading.
-    pub forecast: ByAddress<Forecast>,
-    pub dispatch: Dispatch,
+    forecast: ByAddress<Forecast>,
+    picked: Option<PickedDiagram>,
+    dispatch: Dispatch,
     /// Moves the cursor.
-    pub painter: ByAddress<Painter>,
+    painter: ByAddress<Painter>,
+}
+
+/// Draws the panel.
+pub fn timeline(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html {
+    html! {
+        <Timeline playback={page.playback()} forecast={ByAddress(page.forecast())} picked={page.panels.diagram}
+            dispatch={dispatch.clone()} painter={ByAddress(painter.clone())} />
+    }
 }
 
 /// The panel, in the view that the user picks. It updates less often during playback.
 #[component]
-pub fn Timeline(props: &TimelineProps) -> Html {
+fn Timeline(props: &TimelineProps) -> Html {
     let (playback, dispatch) = (use_throttled(&props.playback, READABLE), &props.dispatch);
-    let render = use_force_update();
     let shared = playback.session.clone();
     let session = shared.borrow();
-    let (run, authors) = (session.run(), chosen_view(session.run()));
+    let (run, authored) = (session.run(), chosen_view(session.run()));
     let votes = Active::view_of_votes(&run.scenario().setup, run.cluster());
-    let picked = PICKED.get().filter(|it| it.authors == authors);
-    let own = picked.map(|it| it.view);
-    let view = own
-        .or(authors.filter(|it| it.is_diagram()))
+    let pick = |view| PickedDiagram {
+        view,
+        run: run.id(),
+        authored,
+    };
+    let picked = props.picked.filter(|it| *it == pick(it.view));
+    let view = (picked.map(|it| it.view))
+        .or(authored.filter(|it| it.is_diagram()))
         .filter(|view| view.suits(votes));
 
-    let view = view.unwrap_or(if run.cluster().is_timed() {
+    // Only the timed diagram can scroll through a run that never ends, or mark the wrong line of a trace.
+    let is_endless = run.cluster().is_timed() && !props.forecast.0.terminates;
+    let view = view.unwrap_or(if is_endless || run.scenario().id == TRACE {
         View::Cluster
     } else {
         View::Sequence
     });
     let button = |it: View| {
-        let render = render.clone();
-        let onclick = Callback::from(move |_| {
-            PICKED.set(Some(Picked { view: it, authors }));
-            render.force_update();
-        });
+        let onclick = press(dispatch, Action::View(ViewAction::PickDiagram(pick(it))));
         html! { <button type="button" aria-pressed={(it == view).to_string()} {onclick}>{ label(it) }</button> }
     };
     let views = [Some(View::Sequence), votes, Some(View::Cluster)]
@@ -109,7 +106,6 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             } else {
                 <Timed {playback} ..props.clone() />
             }
-            { branches::buttons(run, dispatch) }
         </section>
     }
 }
@@ -179,7 +175,11 @@ fn Timed(props: &TimelineProps) -> Html {
             <div class="area" ref={area}>
                 { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.cycle)) }
             </div>
-            if *why { <p class="hint">{ t!("The thick messages led to the last event.") }</p> }
+            <div class="legend">
+                <ul aria-label={t!("Legend")}>
+                    if *why { <li>{ t!("The thick messages led to the last event.") }</li> } else { { legend(&window.borrow().diagram) } }
+                </ul>
+            </div>
         </>
     }
 }

@@ -15,6 +15,9 @@ pub struct MenuProps {
     /// Additional classes.
     #[prop_or_default]
     pub class: Classes,
+    /// The content of the menu's button, which otherwise is the icon for More.
+    #[prop_or_default]
+    pub face: Option<Html>,
     /// The menu's items.
     pub children: Html,
 }
@@ -64,9 +67,15 @@ pub fn Menu(props: &MenuProps) -> Html {
         event.prevent_default();
         focus_opener(&event);
     });
+    let is_more = props.face.is_none();
+    let face = props
+        .face
+        .clone()
+        .unwrap_or_else(|| icon(icondata_lu::LuEllipsis));
     html! {
         <div class={classes!("menu", props.class.clone(), open.then_some("open"))} {onfocusout} {onkeydown}>
-            <button type="button" class="icon opener" aria-label={t!("More")} aria-expanded={open.to_string()} onclick={toggle(&open)} {onmousedown}>{ icon(icondata_lu::LuEllipsis) }</button>
+            <button type="button" class={classes!(is_more.then_some("icon"), "opener")} aria-label={is_more.then_some(t!("More"))}
+                aria-expanded={open.to_string()} onclick={toggle(&open)} {onmousedown}>{ face }</button>
             // Pressing a button among the items closes the menu.
             <div class="items" tabindex="-1" onclick={close}>{ props.children.clone() }</div>
         </div>

@@ -3,13 +3,13 @@
 
 use crate::base::t;
 use crate::history::Run;
-use crate::simulation::Millis;
+use crate::simulation::{Command, Millis};
 
 use crate::state::edition::has_tools;
 use crate::state::playback::forecast::is_fault;
 use crate::state::{Editing, Mode, Page, Runs};
 
-/// The number of attempts to draw the first fault.
+/// The number of attempts to draw a fault.
 const MAX_DRAWS: u64 = 32;
 
 /// Describes the first invariant that is violated, if any.
@@ -24,19 +24,15 @@ pub(in crate::state) fn violation(run: &Run) -> Option<String> {
 /// Runs until the time `at`, and injects a random fault if one is possible.
 pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
-    if !run.is_waiting()
-        && let Some(fault) = run.cluster().fault(run.scenario().setup.seed)
-    {
-        run.apply(fault);
-    }
+    inject_where(run, |_| true);
 }
 
-/// Injects the first fault. Unlike the later ones, it is never a repair, which would undo a fault of the user's.
-fn inject_first(run: &mut Run) {
+/// Injects the first random fault that `is_wanted`, if one is possible.
+fn inject_where(run: &mut Run, is_wanted: fn(&Command) -> bool) {
     let seed = run.scenario().setup.seed;
-    let mut drawn = (0..MAX_DRAWS).filter_map(|draw| run.cluster().fault(seed ^ draw));
+    let mut drawn = (0..MAX_DRAWS).map_while(|draw| run.cluster().fault(seed ^ draw));
     if !run.is_waiting()
-        && let Some(fault) = drawn.find(is_fault)
+        && let Some(fault) = drawn.find(is_wanted)
     {
         run.apply(fault);
     }
@@ -89,10 +85,11 @@ impl Page {
             self.time.mode = Mode::Playing;
             // Propose the typed values, as Play does.
             self.propose_all(self.prepared());
-            // The first fault comes at once, unless the recorded past is being replayed.
+            // The first fault comes at once, unless the recorded past is being replayed. It is never a repair, which
+            // would undo a fault of the user's.
             let (now, end) = (self.run().cursor(), self.run().end());
             if now.steps == end.steps {
-                inject_first(&mut self.run_to_command());
+                inject_where(&mut self.run_to_command(), is_fault);
             }
             self.notify(t!("Chaos injects random faults as the run plays.").into());
         }

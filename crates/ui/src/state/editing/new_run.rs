@@ -130,6 +130,7 @@ impl Page {
             self.feedback.live_region = "".into();
             let consequence = match because {
                 Some(reason) => t!("{reason}, so this is a new run."),
+                None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
                 None => t!("The run starts over.").into(),
             };
             let back = t!("Undo brings back the old one.");

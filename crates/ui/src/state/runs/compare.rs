@@ -54,13 +54,18 @@ pub fn branch_name(session: &Session, run: &Run, branch: &Branch) -> String {
 
 /// Compares two branches of the session, if both still exist.
 fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparison> {
+    let [(left, _), (right, _)] = branches;
+    let is_one_run = left == right;
     let [one, other] = branches.map(|(run, branch)| {
         let mut run = session.get(run)?.clone();
         run.switch(branch).ok()?;
-        let name = branch_name(session, &run, run.branch());
-        let title = match session.runs().len() {
-            1 => String::new(),
-            _ => run.scenario().shown_title(),
+        let (name, title) = if is_one_run {
+            (of_branch(run.branch()), String::new())
+        } else {
+            (
+                branch_name(session, &run, run.branch()),
+                run.scenario().shown_title(),
+            )
         };
         Some(Side::new(run, name, title))
     });

@@ -100,6 +100,10 @@ fn featured(page: &Page, setup: &Setup, dispatch: &Dispatch) -> Html {
     };
     let hint = if possible.is_empty() {
         t!("This protocol has no bugs to switch on.")
+    } else if page.run().branches().len() > 1 {
+        t!(
+            "Correct Paxos never chooses two values. Switch on a bug, and every branch starts over with it."
+        )
     } else {
         t!(
             "Correct Paxos never chooses two values. Switch on a bug, and your run starts over with it."

@@ -99,6 +99,10 @@ pub(super) fn ballots(
     let keys = keys.map(|&(mark, means)| html! { <span class={mark_class(mark)}><i class="says" />{ translate(means) }</span> });
     let left_out =
         (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
+    // A column's key is its ballot's place in the order of starts.
+    let started = table.columns.iter().map(|it| it.key + 1).max();
+    let count = started.unwrap_or_default() - table.columns.len();
+    let unshown = (count > 0).then(|| html! { <span>{ t!("{count} earlier ballot is not shown" | "{count} earlier ballots are not shown") }</span> });
     let heads = match table.columns.is_empty() {
         true => html! { <td class="none">{ t!("No ballot has started.") }</td> },
         false => table.columns.iter().map(|it| head(&look, it)).collect(),
@@ -108,7 +112,10 @@ pub(super) fn ballots(
         head: (corner, heads),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
-        legend: keys.chain(table.source.iter().map(source)).collect(),
+        legend: keys
+            .chain(table.source.iter().map(source))
+            .chain(unshown)
+            .collect(),
         ..Grid::default()
     };
     let has_long_names = rows

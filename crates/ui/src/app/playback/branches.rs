@@ -1,22 +1,25 @@
-//! The buttons that rename, delete and compare a run's branches. A command given in the past opens a new *branch*.
+//! The controls that switch, rename, delete and compare branches and runs. A command given in the past opens a new
+//! *branch*.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
-use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
+use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction, Page};
 use crate::app::widgets::buttons::{button, press, sender};
 use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
+use crate::app::widgets::menu::Menu;
 use crate::base::i18n::translate;
 use crate::base::t;
-use crate::history::{Run, RunId, Session};
-use crate::view::title::of_branch as name;
+use crate::history::{Branch, Run, RunId, Session};
+use crate::view::title::{branch_label, of_branch};
 
-/// Draws the controls that rename and delete the shown branch.
-pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
+/// Draws the menu of branches. While there is only one, it is invisible but keeps its room.
+pub fn branch_menu(page: &Page, dispatch: &Dispatch) -> Html {
+    let run = &*page.run();
     if run.branches().len() < 2 {
-        return Html::default();
+        return html! { <span class="branch-switch" /> };
     }
     let shown = run.branch().id();
     let rename = sender(dispatch, move |event: Event| {
@@ -24,12 +27,26 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
         Some(Action::History(HistoryAction::NameBranch(shown, name)))
     });
     let delete = Action::History(HistoryAction::DeleteBranch(shown));
+    let item = |branch: &Branch| {
+        let onclick = press(
+            dispatch,
+            Action::History(HistoryAction::ShowBranch(branch.id())),
+        );
+        html! { <button type="button" aria-pressed={(branch.id() == shown).to_string()} {onclick}>{ branch_label(run, branch) }</button> }
+    };
+    let name = of_branch(run.branch());
+    let face = html! {
+        <>{ icon(icondata_lu::LuGitBranch) }<b title={t!("Acting in the past began a new branch. The old one is kept.")}>{ &name }</b></>
+    };
     html! {
-        <div class="branches" role="group" aria-label={t!("Branches")}>
-            <input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("Rename {name}", name = name(run.branch()))}
-                autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} />
-            { button(dispatch, delete, t!("Delete {name}", name = name(run.branch()))) }
-        </div>
+        <Menu class="popup branch-switch" {face}>
+            { for run.branches().iter().map(item) }
+            <hr />
+            { compare(&page.session.borrow(), dispatch) }
+            <label><input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("Rename {name}")}
+                autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} /></label>
+            { button(dispatch, delete, t!("Delete {name}")) }
+        </Menu>
     }
 }
 
