@@ -413,6 +413,23 @@ fn delete_drops_the_focused_message() {
             page.messages().await.len() == 2
         })
         .await;
+        // Selecting a message moves the focus to its bar.
+        page.tab_until("another message", async |page| {
+            page.eval("return document.activeElement.matches('[data-flight]')")
+                .await
+        })
+        .await;
+        page.press_key(key::ENTER).await;
+        page.wait_until("its bar has the focus", async |page| {
+            page.eval("return document.activeElement.closest('.popover') !== null")
+                .await
+        })
+        .await;
+        page.press_key(key::DELETE).await;
+        page.wait_until("one Prepare is left", async |page| {
+            page.messages().await.len() == 1
+        })
+        .await;
     });
 }
 

@@ -11,7 +11,7 @@ use crate::app::parts::PARTS;
 use crate::app::playback::controls::{SPEEDS, toggle_manual_delivery};
 use crate::base::mark;
 use crate::history::Run;
-use crate::simulation::{Command, Roles};
+use crate::simulation::{Command, Roles, Selector};
 
 use crate::app::browser::dom::{closest, find, has_focus, listen, set_on_root};
 use crate::app::browser::focus::{
@@ -24,7 +24,7 @@ use crate::app::session::shortcuts::are_on;
 use crate::app::stage::{ZOOM_STEP, zoom};
 use crate::app::state::{
     Action, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, Editing, HistoryAction,
-    LessonAction, Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
+    LessonAction, Mode, Page, Screen, StageItem, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use crate::app::widgets::dialog;
 use crate::view::address::Controls;
@@ -198,6 +198,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         // The focused Heal button is about to disappear. Focus the picture of the cluster, so that Space then starts
         // playback.
         "m" if inside(".status") => focus_stage(),
+        "Delete" | "Backspace" => focus_stage(),
         _ => {}
     }
     dispatch.dispatch(action);
@@ -209,6 +210,7 @@ fn is_for_control(event: &KeyboardEvent, key: &str) -> bool {
     match key {
         " " => inside("button, [type=checkbox], summary, [role=button], [role=slider], a[href]"),
         "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']:not(.stage *)"),
+        "Delete" | "Backspace" => event.default_prevented(),
         "ArrowLeft" | "ArrowRight" => {
             event.default_prevented() || inside("input, [role=slider], .menu.open")
         }
@@ -279,6 +281,13 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "l" => add(Roles::LEARNER),
         "x" => toggle_tool(page, Tool::Partition),
         "m" => possible(Command::Heal { link: None })?,
+        "Delete" | "Backspace" => match page.stage.selected? {
+            StageItem::Process(id) => Action::Cluster(ClusterAction::Remove(id)),
+            StageItem::Message(id) => possible(Command::Drop {
+                message: Selector::Id(id),
+            })?,
+            StageItem::Link(..) => return None,
+        },
         "h" => toggle_manual_delivery(page),
         "+" | "=" => zoom(page, ZOOM_STEP),
         "-" | "−" => zoom(page, 1.0 / ZOOM_STEP),

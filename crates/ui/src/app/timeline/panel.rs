@@ -41,6 +41,9 @@ use super::time_window::{TimeWindow, default_span};
 const LEAST_LANE: f64 = 12.0;
 /// The height of the time axis.
 const AXIS: f64 = 18.0;
+/// The most events and processes of a timed run that starts with the sequence, which refuses runs that are too large.
+const MAX_SEQUENCE_EVENTS: usize = 600;
+const MAX_SEQUENCE_PROCESSES: usize = 12;
 
 /// The props of [`Timeline`].
 #[derive(Properties, PartialEq, Clone)]
@@ -80,13 +83,7 @@ fn Timeline(props: &TimelineProps) -> Html {
         .or(authored.filter(|it| it.is_diagram()))
         .filter(|view| view.suits(votes));
 
-    // Only the timed diagram can scroll through a run that never ends, or mark the wrong line of a trace.
-    let is_endless = run.cluster().is_timed() && !props.forecast.0.terminates;
-    let view = view.unwrap_or(if is_endless || run.scenario().id == TRACE {
-        View::Cluster
-    } else {
-        View::Sequence
-    });
+    let view = view.unwrap_or_else(|| default_view(run, &props.forecast.0));
     let button = |it: View| {
         let onclick = press(dispatch, Action::View(ViewAction::PickDiagram(pick(it))));
         html! { <button type="button" aria-pressed={(it == view).to_string()} {onclick}>{ label(it) }</button> }
@@ -108,6 +105,18 @@ fn Timeline(props: &TimelineProps) -> Html {
             }
         </section>
     }
+}
+
+/// Returns the sequence, unless only the timed diagram can scroll through the run, or mark the wrong line of a trace.
+fn default_view(run: &Run, forecast: &Forecast) -> View {
+    let scenario = run.scenario();
+    let is_small = forecast.terminates
+        && forecast.events <= MAX_SEQUENCE_EVENTS
+        && scenario.setup.processes.len() <= MAX_SEQUENCE_PROCESSES;
+    if run.cluster().is_timed() && (!is_small || scenario.id == TRACE) {
+        return View::Cluster;
+    }
+    View::Sequence
 }
 
 fn label(view: View) -> &'static str {

@@ -153,6 +153,8 @@ pub struct Forecast {
     pub legend: Vec<(Symbol, &'static str)>,
     /// Whether the run terminates, so that no event is pending at the end.
     pub terminates: bool,
+    /// The number of events until the end.
+    pub events: usize,
     /// The longest automatic description of an event, for which the caption reserves room.
     pub longest_caption: Option<String>,
     /// The status line at the end, if that reports a violation.
@@ -260,6 +262,7 @@ impl Forecast {
                 legend_of(&ahead)
             },
             terminates: ahead.cluster().next_due().is_none(),
+            events: ahead.recorded().len(),
             longest_caption: run
                 .beats()
                 .first()

@@ -17,7 +17,7 @@ use crate::view::address::Controls;
 use crate::view::frame::View;
 use crate::view::geometry::within;
 use crate::view::pace::pace;
-use crate::view::title::of_branch;
+use crate::view::title::{changed_rules, of_branch};
 
 use crate::state::edition::has_tools;
 use crate::state::{
@@ -66,6 +66,13 @@ fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparis
                 branch_name(session, &run, run.branch()),
                 run.scenario().shown_title(),
             )
+        };
+        // Without this, a violation would seem to be a failure of correct Paxos.
+        let has_bug = changed_rules(&run.scenario().setup, false).is_some();
+        let title = if has_bug {
+            t!("with a bug").into()
+        } else {
+            title
         };
         Some(Side::new(run, name, title))
     });

@@ -220,7 +220,7 @@ fn cell(
     };
     let command = match (vote, row.executed.filter(lags)) {
         (Some(vote), _) => cluster.text(vote.value).to_string(),
-        (None, Some(slot)) => t!("← at slot\u{a0}{slot}"),
+        (None, Some(slot)) => t!("← slot\u{a0}{slot}"),
         (None, None) => String::new(),
     };
     let ballot = vote.map_or_default(|vote| look.names.ballot_text(vote.ballot));
