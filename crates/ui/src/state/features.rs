@@ -106,14 +106,14 @@ pub struct Panels {
     pub(super) turn: Option<Turn>,
 }
 
-/// A view of the Diagram tab. It applies until another run is shown, or the run's author chooses another view.
+/// A view of the Diagram tab. It applies to the runs that are like the one for which it was picked.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PickedDiagram {
     /// The view.
     pub view: crate::scenario::View,
-    /// The run that was shown.
-    pub run: RunId,
-    /// The view that the author had chosen.
+    /// Whether that run had real delays, unlike a script or manual delivery.
+    pub is_timed: bool,
+    /// The view that its author had chosen.
     pub authored: Option<crate::scenario::View>,
 }
 

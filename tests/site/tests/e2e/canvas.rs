@@ -287,7 +287,7 @@ fn the_panel_stays_open_beside_a_card_and_is_remembered() {
     browser_test(async |page| {
         open_sandbox(&page, (1280, 800), "Let me build").await;
         page.click_button("Diagram").await;
-        let only_diagram = "document.querySelector('paxos-diagram')?.checkVisibility() && !document.querySelector('.log')";
+        let only_diagram = "document.querySelector('.timeline')?.checkVisibility() && !document.querySelector('.log')";
         let node = page.position_of("B").await;
         page.right_click(node).await;
         let crash = page.position_of_button("Crash B").await;
@@ -300,7 +300,7 @@ fn the_panel_stays_open_beside_a_card_and_is_remembered() {
         wait_for_js(
             &page,
             "the closed panel stays closed",
-            "!document.querySelector('.log, svg.diagram')",
+            "!document.querySelector('.log, .timeline')",
         )
         .await;
         page.click_button("Diagram").await;

@@ -53,16 +53,19 @@ fn the_panel_starts_with_the_sequence_of_a_script_and_seeks() {
 }
 
 #[test]
-fn the_picked_view_lasts_until_another_run_is_shown() {
+fn the_picked_view_outlasts_edits_but_not_a_change_to_manual_delivery() {
     browser_test(async |page| {
-        page.open_in_sandbox("?scenario=duel").await;
+        page.open_in_sandbox("?scenario=late-proposer").await;
         page.show_tab("Diagram").await;
         wait_for(&page, CHART).await;
         page.click_button("Timed").await;
         page.show_tab("Rules").await;
         page.show_tab("Diagram").await;
-        wait_for(&page, "document.querySelector('svg.diagram')").await;
         page.click_button("Add acceptor").await;
+        let has_new_lane = "[...document.querySelectorAll('svg.diagram .lane')].some(it => it.textContent === 'D')";
+        wait_for(&page, has_new_lane).await;
+        page.click_button("Manual delivery").await;
+        page.show_tab("Diagram").await;
         wait_for(&page, CHART).await;
     });
 }

@@ -129,7 +129,7 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
         page.show_timed_diagram().await;
         // The size of A4 paper in CSS pixels, with margins of 12 mm, in portrait and landscape.
         let papers = [(703, 1032), (1032, 703)];
-        let panels = [("Diagram", ".diagram"), ("Events", ".log li")];
+        let panels = [("Diagram", "svg.diagram"), ("Events", ".log li")];
         for ((width, height), (tab, content)) in papers
             .into_iter()
             .flat_map(|paper| panels.map(|panel| (paper, panel)))

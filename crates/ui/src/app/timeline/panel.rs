@@ -75,7 +75,7 @@ fn Timeline(props: &TimelineProps) -> Html {
     let votes = Active::view_of_votes(&run.scenario().setup, run.cluster());
     let pick = |view| PickedDiagram {
         view,
-        run: run.id(),
+        is_timed: run.cluster().is_timed(),
         authored,
     };
     let picked = props.picked.filter(|it| *it == pick(it.view));

@@ -205,15 +205,20 @@ impl<'a, P: Described> Strip<'a, P> {
             all.filter(move |(_, fact)| matches!(fact, Fact::Violated { .. }) == is_violation)
         };
         let marks = [false, true].into_iter().flat_map(of_kind);
+        let mut previous = None;
         let outcomes = Vec::from_iter(marks.filter_map(|(mark, fact)| {
             let (class, mut says) = self.outcome(fact)?;
-            let at = self.point(mark);
-            // Before its mark, a long label would seem to be about earlier events, and a violation would seem to blame
-            // the messages there.
-            let mut place = space.beside_mark(at, bold_width(&says, FONT_SIZE), true);
+            let (at, width) = (self.point(mark), bold_width(&says, FONT_SIZE));
+            // Before its mark, a violation would seem to blame the messages there, and a label that reaches back to the
+            // previous outcome would seem to be about that.
+            let reaches_back = previous
+                .replace(at.x)
+                .is_some_and(|x| at.x - x < width + 2.0 * FONT_SIZE);
+            let blames = matches!(fact, Fact::Violated { .. });
+            let only_after = blames || reaches_back;
+            let mut place = space.beside_mark(at, width, only_after);
             if place.is_none() {
-                says = self.brief_outcome(fact).unwrap_or(says);
-                let blames = matches!(fact, Fact::Violated { .. });
+                says = self.brief_outcome(fact)?;
                 place = space.beside_mark(at, bold_width(&says, FONT_SIZE), blames);
             }
             Some((mark.event, label(&["says", "outcome", class], place?, says)))
