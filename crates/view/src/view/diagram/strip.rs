@@ -216,7 +216,15 @@ impl<'a, P: Described> Strip<'a, P> {
                 .is_some_and(|x| at.x - x < width + 2.0 * FONT_SIZE);
             let blames = matches!(fact, Fact::Violated { .. });
             let only_after = blames || reaches_back;
-            let mut place = space.beside_mark(at, width, only_after);
+            // A label that passes the next choice would seem to be about that.
+            let is_passed = |(other, _): &(Mark, _)| {
+                let ahead = self.point(other).x - at.x;
+                other.sign == Sign::Chosen && 0.0 < ahead && ahead < width
+            };
+            let mut place = None;
+            if mark.sign != Sign::Chosen || !self.marks.iter().any(is_passed) {
+                place = space.beside_mark(at, width, only_after);
+            }
             if place.is_none() {
                 says = self.brief_outcome(fact)?;
                 place = space.beside_mark(at, bold_width(&says, FONT_SIZE), blames);

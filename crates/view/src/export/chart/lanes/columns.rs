@@ -32,8 +32,8 @@ struct Attempt {
     uncounted: Vec<Promise>,
     /// Whether the proposer has sent its proposal, so that it waits for no promise.
     has_proposed: bool,
-    /// The vote that decides its proposal, until it has a column.
-    adoption: Option<Adoption>,
+    /// The vote that decides its proposal and the number of events up to that decision, until it has a column.
+    adoption: Option<(Adoption, usize)>,
 }
 
 /// A promise that its proposer has not counted.
@@ -250,7 +250,7 @@ impl<'a, P: Described> Builder<'a, P> {
             }
             Gist::Adopts(adoption) => {
                 let attempt = self.attempt(id, adoption.ballot)?;
-                self.attempts[attempt].adoption = Some(adoption);
+                self.attempts[attempt].adoption = Some((adoption, index + 1));
                 return None;
             }
             Gist::Promises(ballot) => (ballot, source.promise(ballot), Look::Hollow),
@@ -294,9 +294,10 @@ impl<'a, P: Described> Builder<'a, P> {
     /// Heads a column with an attempt's adoption, if it has one, and leads the thread there.
     fn add_adoption(&mut self, attempt: usize, to: usize) -> Option<()> {
         let attempt = &mut self.attempts[attempt];
-        let adoption = attempt.adoption.take()?;
+        let (adoption, events) = attempt.adoption.take()?;
         let (text, tone) = self.source.adoption(attempt.proposer, &adoption, false);
-        self.lanes.columns[to].heading = Some((text, color_of(tone)));
+        let column = &mut self.lanes.columns[to];
+        (column.heading, column.events) = (Some((text, color_of(tone))), events);
         // Among equal votes, take the first acceptor's, as the stage and the ballot table do.
         let equal = attempt
             .reports
