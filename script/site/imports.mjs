@@ -20,6 +20,13 @@ function shortened(name, names) {
   return name.slice(0, end).padEnd(name.length, '0');
 }
 
+/**
+ * Replaces a whole name by a number. Bindings of another build would then link to the wrong functions, so this suits
+ * only a module that has a hash in its file name.
+ * @type {(name: string, names: string[]) => string}
+ */
+const numbered = (name, names) => `__wbg_${names.indexOf(name).toString(36)}_`.padEnd(name.length, '0');
+
 /** Renames the imports in each module and in its bindings. */
 export function shortenImports() {
   for (const file of readdirSync(folder).filter(name => name.endsWith('_bg.wasm'))) {
@@ -28,15 +35,16 @@ export function shortenImports() {
     const module = readFileSync(modulePath);
     const bindings = readFileSync(bindingsPath, 'utf8');
     const names = [...new Set(bindings.match(IMPORT))];
+    const rename = /-[0-9a-f]+_bg\.wasm$/.test(file) ? numbered : shortened;
     for (const name of names) {
       // wasm-opt removes unused imports.
       const at = module.indexOf(name);
-      if (at >= 0) module.write(shortened(name, names), at);
+      if (at >= 0) module.write(rename(name, names), at);
     }
     writeFileSync(modulePath, module);
     writeFileSync(
       bindingsPath,
-      bindings.replaceAll(IMPORT, name => shortened(name, names)),
+      bindings.replaceAll(IMPORT, name => rename(name, names)),
     );
   }
 }
