@@ -298,6 +298,19 @@ fn a_proposer_that_adopts_a_value_is_linked_to_the_reported_vote() {
 }
 
 #[test]
+fn the_line_of_an_adoption_stays_with_a_counted_promise() {
+    let text = "acceptors A B C\nP proposes x\nP prepare -> all\nP accept -> all\nQ proposes y\nQ prepare -> B C\nQ prepare -> A";
+    let scenario = paxos_playground::scenario::Scenario::parse(text).expect("the script is valid");
+    let mut acceptors = Vec::new();
+    let look = |cluster: &Cluster, _: &[_]| {
+        acceptors.extend(gives_way(cluster).iter().map(|it| Some(it.acceptor)));
+    };
+    scenario.play(look).expect("the scenario is valid");
+    acceptors.dedup();
+    assert_eq!(acceptors, [scenario.setup.id_of("B")]);
+}
+
+#[test]
 fn two_chosen_values_have_two_outlines_and_a_crack() {
     let scenario = built_in("own-value-always").expect("the scenario is built in");
     let stage = STAGES[1];

@@ -138,7 +138,7 @@ class PaxosDiagram extends HTMLElement {
       const [, from, , until] = drawn.part;
       const isGone = until !== undefined && until <= at;
       drawn.node.setAttribute('class', isGone || (isLog && from > at) ? 'absent' : from > at ? 'ahead' : '');
-      if (!isGone && from <= at && from > (latest?.part[1] ?? 0)) latest = drawn;
+      if (!isGone && from <= at && from >= (latest?.part[1] ?? 1)) latest = drawn;
     }
     if (!isWhole) this.#reveal(latest?.node);
   }

@@ -214,7 +214,7 @@ fn two_branches_are_compared_swapped_and_shared() {
         let field = page.field("Link").await;
         let url = field.value().await.unwrap().unwrap();
         page.click_button("Close share").await;
-        page.click_button("Keep this one: Branch 2").await;
+        page.click_button("Open this one: Branch 2").await;
         wait_for_single_run(&page).await;
         assert!(!page.is_up("A").await, "the branch with the crash is shown");
         // A new visitor who opens the link sees the same comparison.

@@ -8,7 +8,7 @@
 //! *Looks* count the entries that the observer examines or moves, from which the simulator estimates how long a run
 //! takes to replay. `Seen::looks` has those for the vote or promise first, and then those for the acceptor's new state.
 
-use crate::base::{Ballot, ProcessId, Quorums, Round, Value, Vote};
+use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Round, Value, Vote};
 use crate::protocol::{Choice, InvariantSet, Nodes, Seen};
 
 use super::config::Config;
@@ -85,6 +85,8 @@ impl Choices {
 pub struct Observer {
     choices: Choices,
     monitor: Option<Monitor>,
+    /// Each proposer's latest ballot that has completed phase 1, with the acceptors whose promises it counted.
+    counted: Vec<(Ballot, ProcessSet)>,
 }
 
 impl Default for Observer {
@@ -92,11 +94,19 @@ impl Default for Observer {
         Self {
             choices: Choices::default(),
             monitor: Some(Monitor::default()),
+            counted: Vec::new(),
         }
     }
 }
 
 impl Observer {
+    /// Returns whether an acceptor's promise was in the quorum of a ballot, which must be its proposer's latest.
+    #[doc(hidden)]
+    pub fn has_counted(&self, ballot: Ballot, acceptor: ProcessId) -> bool {
+        let mut all = self.counted.iter();
+        all.any(|(its, quorum)| *its == ballot && quorum.contains(acceptor))
+    }
+
     pub(super) fn votes(&self) -> &Learner {
         self.choices.votes()
     }
@@ -158,6 +168,16 @@ impl Observer {
         // A proposer with a quorum of votes has learned the value, so it is checked like a learner.
         if let ProposerStep::VoteQuorum { value, .. } = *step {
             return self.saw_learned(value);
+        }
+        if let ProposerStep::PromiseQuorum {
+            ballot,
+            promised_by,
+            ..
+        } = step
+        {
+            self.counted
+                .retain(|(its, _)| its.proposer != ballot.proposer);
+            self.counted.push((*ballot, promised_by.clone()));
         }
         let (Some(Message::Accept { ballot, value }), Some(monitor)) =
             (step.message(), &mut self.monitor)

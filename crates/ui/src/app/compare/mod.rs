@@ -120,7 +120,7 @@ fn screen_class(embed: Option<Controls>) -> &'static str {
 fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> Vec<Html> {
     let (side_by_side, dispatch) = (&props.side_by_side.0, &props.dispatch);
     let standings = side_by_side.standings();
-    // “Keep this one” chooses between branches of the user's run. Do not offer it for two versions of a program's code,
+    // “Open this one” chooses between branches of the user's run. Do not offer it for two versions of a program's code,
     // which share one branch, or for a pair, which is not the user's run.
     let is_about_code = Page::compares_versions(&side_by_side.comparison)
         || (PARTS.pair.pair_title)(&props.page).is_some();
@@ -134,8 +134,8 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
                 <header role="none">
                     <h2><b>{ &side.name }</b>if !side.title.is_empty() { <span>{ with_label("", &side.title) }</span> }</h2>
                     if props.page.embed.is_none() && !is_about_code {
-                        <button type="button" onclick={keep} aria-label={t!("Keep this one: {name}", name = side.name)}
-                            title={t!("Continue with only this run")}>{ t!("Keep this one") }</button>
+                        <button type="button" onclick={keep} aria-label={t!("Open this one: {name}", name = side.name)}
+                            title={t!("Leave Compare and continue with this run")}>{ t!("Open this one") }</button>
                     }
                 </header>
                 // The stage is read-only here, so its controls are inert.

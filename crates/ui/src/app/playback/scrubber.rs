@@ -109,7 +109,7 @@ fn sign(shown: ShownMark, x: String, gap: u64) -> Html {
         Mark::Note => ("step", "•"),
         Mark::Fault if shown.is_several => ("fault", "××"),
         Mark::Fault => ("fault", "×"),
-        Mark::Repair => ("repair", "↑"),
+        Mark::Repair => ("repair", "+"),
         Mark::Choice => ("choice", "◆"),
         Mark::Conflict => ("clash", "◆"),
     };

@@ -17,7 +17,7 @@ use crate::view::address::Controls;
 use crate::view::frame::View;
 use crate::view::geometry::within;
 use crate::view::pace::pace;
-use crate::view::title::{changed_rules, of_branch};
+use crate::view::title::{branch_cause, changed_rules, of_branch};
 
 use crate::state::edition::has_tools;
 use crate::state::{
@@ -60,7 +60,10 @@ fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparis
         let mut run = session.get(run)?.clone();
         run.switch(branch).ok()?;
         let (name, title) = if is_one_run {
-            (of_branch(run.branch()), String::new())
+            (
+                of_branch(run.branch()),
+                branch_cause(&run, run.branch()).unwrap_or_default(),
+            )
         } else {
             (
                 branch_name(session, &run, run.branch()),
@@ -69,10 +72,12 @@ fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparis
         };
         // Without this, a violation would seem to be a failure of correct Paxos.
         let has_bug = changed_rules(&run.scenario().setup, false).is_some();
-        let title = if has_bug {
+        let title = if !has_bug {
+            title
+        } else if title.is_empty() {
             t!("with a bug").into()
         } else {
-            title
+            t!("{title}, with a bug")
         };
         Some(Side::new(run, name, title))
     });
@@ -380,7 +385,9 @@ impl Page {
         let Some(chosen) = side_by_side.comparison.sides.get(side) else {
             return;
         };
-        let now = Millis(side_by_side.instant.get() as u64);
+        // The other run may last longer. Do not add idle time to this one.
+        let last = chosen.run.recorded().last().map(|event| event.at);
+        let now = Millis(side_by_side.instant.get() as u64).min(last.unwrap_or_default());
         self.leave_comparison();
         self.screen = Screen::Build;
         self.switch_run(crate::state::runs::history::OPEN, |session| {

@@ -18,6 +18,8 @@ use super::{Mark, Sign};
 const ROWS: [f64; 2] = [-11.0, 20.0];
 /// The least gap between two labels, in pixels.
 const GAP: f64 = 10.0;
+/// The distance between the marks of faults that happen together, in pixels.
+const STEP: f64 = 14.0;
 /// The width up to which a label may take more than half of its scale, in pixels.
 const SHORT: f64 = 80.0;
 
@@ -46,32 +48,45 @@ impl Rows {
     }
 }
 
-impl<P: Described> Strip<'_, P> {
+impl<'a, P: Described> Strip<'a, P> {
     /// Draws the turning points on the first lane, each with its label above or below it. Where they are crowded,
     /// violations get a label before faults do, and faults before choices.
     pub fn storyline(&self) -> Element {
-        let mut marks = self.marks.clone();
-        marks.sort_by_cached_key(|(mark, fact)| match mark.sign {
+        let mut previous = f64::MIN;
+        let spread = |&(mark, fact): &(Mark, &'a Fact<P>)| {
+            let x = self.scale.x(mark.at as f64);
+            if !matches!(mark.sign, Sign::Crash | Sign::Restart) {
+                return (mark, fact, x);
+            }
+            // Faults often come together, so each steps a little aside from the one before it.
+            previous = within(previous + STEP, x, x + 2.0 * STEP);
+            (mark, fact, previous)
+        };
+        let mut marks = Vec::from_iter(self.marks.iter().map(spread));
+        marks.sort_by_cached_key(|(mark, fact, _)| match mark.sign {
             _ if is_rival(fact) => 0_u64,
             Sign::Violated => 1,
             Sign::Crash | Sign::Restart => 2,
             Sign::Chosen | Sign::Learned => 3,
         });
         let (scale, mut rows, mut moments) = (self.scale, Rows::default(), Vec::new());
-        let draw = |(mark, fact): (Mark, &Fact<P>)| {
+        let draw = |(mark, fact, x): (Mark, &Fact<P>, f64)| {
             // One mark stands for all violations at a moment.
             if mark.sign == Sign::Violated && moments.contains(&mark.at) {
                 return None;
             }
             let (class, full) = self.turning_point(fact)?;
-            let (x, y) = (scale.x(mark.at as f64), scale.y(0.5) - mark.sign.depth());
+            let y = scale.y(0.5) - mark.sign.depth();
             let mut texts = iter::once(full).chain(self.brief_outcome(fact));
             let label = texts.find_map(|says| {
                 let at = rows.reserve(&says, x, &scale)?;
                 Some(text(&format!("says outcome {class}"), at.x, at.y, says))
             });
             moments.push(mark.at);
-            let (kind, data) = mark.sign.drawn();
+            let (kind, data) = match fact {
+                Fact::Healed { .. } => ("learned", "M-5 0H5M0-5V5"),
+                _ => mark.sign.drawn(),
+            };
             let sign = Element::path(&["mark", kind, class_if(is_rival(fact), "wrong")], data);
             Some(iter::once(sign.placed(Point { x, y }, 1.0)).chain(label))
         };

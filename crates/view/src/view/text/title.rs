@@ -17,13 +17,20 @@ pub fn of_branch(branch: &Branch) -> String {
 #[doc(hidden)]
 pub fn branch_label<P: Described + 'static>(run: &Run<P>, branch: &Branch) -> String {
     let label = of_branch(branch);
-    match branch.opening_command() {
-        Some(command) if branch.name().is_none() => {
-            let text = P::names(&run.scenario().setup, run.cluster()).brief_command(command);
-            t!("{label}: {text}")
-        }
-        _ => label,
+    match branch_cause(run, branch) {
+        Some(text) => t!("{label}: {text}"),
+        None => label,
     }
+}
+
+/// Describes the command that opened a branch, unless the branch has a name.
+#[doc(hidden)]
+pub fn branch_cause<P: Described + 'static>(run: &Run<P>, branch: &Branch) -> Option<String> {
+    if branch.name().is_some() {
+        return None;
+    }
+    let names = P::names(&run.scenario().setup, run.cluster());
+    Some(names.brief_command(branch.opening_command()?).to_string())
 }
 
 /// Returns a scenario's title in the reader's language, or a default if it has none.

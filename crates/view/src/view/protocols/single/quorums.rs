@@ -1,8 +1,8 @@
 //! Finds the quorums that are forming in single-decree Paxos, and the votes that proposers adopt.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
-use crate::protocol::Kind;
 use crate::protocol::single::Phase;
+use crate::protocol::{AnyObserver, Kind};
 use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
@@ -198,6 +198,9 @@ pub struct GivesWay {
 
 /// Returns the proposers that have adopted a value other than their own, and in whose ballot no acceptor has voted yet.
 pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
+    let AnyObserver::Single(observer) = cluster.observer() else {
+        return Vec::new();
+    };
     let found = cluster.processes().filter_map(|(proposer, process)| {
         let role = process.node.proposer()?;
         let Phase::Accepting { ballot, value, .. } = role.phase() else {
@@ -213,9 +216,8 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
         let votes = cluster.processes().filter_map(|(acceptor, process)| {
             let role = process.node.acceptor()?;
             let vote = role.vote().filter(|vote| vote.value == *value)?;
-            // A promise that is still in flight cannot have influenced the proposer.
-            let heard = role.promised() == Some(*ballot)
-                && !is_promise_in_flight(cluster, acceptor, proposer);
+            // A promise that is still in flight or came after the quorum cannot have influenced the proposer.
+            let heard = role.promised() == Some(*ballot) && observer.has_counted(*ballot, acceptor);
             heard.then_some(GivesWay {
                 proposer,
                 acceptor,

@@ -85,11 +85,12 @@ impl<P: Described> Builder<'_, P> {
         column.unwrap_or_else(|| self.open_request(events, request))
     }
 
-    /// Returns whether a request that was first sent after this one already has a column.
+    /// Returns whether a request that was first sent at a later time than this one already has a column.
     fn is_overtaken(&self, request: Request) -> bool {
         let first_sent = |request: Request| {
             let mut events = self.source.events.iter();
-            events.position(|event| matches!(&event.fact, Fact::Sent(envelope) if request_in::<P>(envelope) == request))
+            let first = events.find(|event| matches!(&event.fact, Fact::Sent(envelope) if request_in::<P>(envelope) == request));
+            first.map(|event| event.at)
         };
         let own = first_sent(request);
         own.is_some()
