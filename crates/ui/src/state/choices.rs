@@ -196,3 +196,14 @@ impl Experiment {
         (Self::StaleRead, mark!("Get a stale read")),
     ];
 }
+
+/// A view of the Diagram tab. It applies to the runs that are like the one for which it was picked.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PickedDiagram {
+    /// The view.
+    pub view: crate::scenario::View,
+    /// Whether that run had real delays, unlike a script or manual delivery.
+    pub is_timed: bool,
+    /// The view that its author had chosen.
+    pub authored: Option<crate::scenario::View>,
+}

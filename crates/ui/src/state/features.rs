@@ -19,7 +19,9 @@ use crate::view::frame::View;
 use super::lessons::bookmark::Bookmark;
 use super::playback::forecast::ForecastCache;
 use super::runs::undo_step::UndoStep;
-use super::{Mode, Notice, ReadingPause, StageItem, Tab, Tool, TraceState, UserInput};
+use super::{
+    Mode, Notice, PickedDiagram, ReadingPause, StageItem, Tab, Tool, TraceState, UserInput,
+};
 
 /// *Drafts*: values that are typed but not proposed yet, by process name.
 pub(super) type Drafts = Vec<(Arc<str>, String)>;
@@ -104,17 +106,6 @@ pub struct Panels {
     /// The view that the user has picked in the Diagram tab.
     pub diagram: Option<PickedDiagram>,
     pub(super) turn: Option<Turn>,
-}
-
-/// A view of the Diagram tab. It applies to the runs that are like the one for which it was picked.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PickedDiagram {
-    /// The view.
-    pub view: crate::scenario::View,
-    /// Whether that run had real delays, unlike a script or manual delivery.
-    pub is_timed: bool,
-    /// The view that its author had chosen.
-    pub authored: Option<crate::scenario::View>,
 }
 
 /// What the sandbox remembers besides its runs.

@@ -53,13 +53,12 @@ pub use action::{
 };
 pub use build::{Build, Comparing, Editing, Lessons, ManualDelivery, Runs};
 pub use choices::{
-    BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
+    BranchRef, Dialog, Experiment, HistoryEntry, Mode, PickedDiagram, Screen, StageItem, Tab, Tool,
 };
 pub use editing::advice::Advice;
 pub use editing::cluster::crash_or_restart;
 pub use editing::new_run::has_paxos_servers;
 pub use edition::{enable_tools, has_tools};
-pub use features::PickedDiagram;
 pub use lessons::course::CoursePosition;
 pub use lessons::demo::front_frame;
 pub use lessons::exercise::Suggestion;

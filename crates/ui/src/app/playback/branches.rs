@@ -1,18 +1,15 @@
-//! The controls that switch, rename, delete and compare branches and runs. A command given in the past opens a new
+//! The menu that switches, compares, renames and deletes a run's branches. A command given in the past opens a new
 //! *branch*.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::app::parts::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction, Page};
 use crate::app::widgets::buttons::{button, press, sender};
-use crate::app::widgets::choice::Choice;
 use crate::app::widgets::icon::icon;
 use crate::app::widgets::menu::Menu;
-use crate::base::i18n::translate;
 use crate::base::t;
-use crate::history::{Branch, Run, RunId, Session};
+use crate::history::Branch;
 use crate::view::title::{branch_label, of_branch};
 
 /// Draws the menu of branches. While there is only one, it is invisible but keeps its room.
@@ -42,7 +39,7 @@ pub fn branch_menu(page: &Page, dispatch: &Dispatch) -> Html {
         <Menu class="popup branch-switch" {face}>
             { for run.branches().iter().map(item) }
             <hr />
-            { compare(&page.session.borrow(), dispatch) }
+            { compare_with_other(dispatch) }
             <label><input key={format!("name-{}", shown.0)} type="text" aria-label={t!("Name of this branch")} placeholder={t!("Rename {name}")}
                 autocomplete="off" value={run.branch().name().unwrap_or_default().to_owned()} onchange={rename} /></label>
             { button(dispatch, delete, t!("Delete {name}")) }
@@ -50,43 +47,14 @@ pub fn branch_menu(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the dropdown of runs, if there are several.
-pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
-    let count = session.runs().len();
-    if count < 2 {
-        return Html::default();
-    }
-    let onchoose = sender(dispatch, |id: String| {
-        let id = RunId(id.parse().ok()?);
-        Some(Action::History(HistoryAction::ShowRun(id)))
-    });
-    let option = |(index, run): (usize, &Run)| {
-        let text = t!("{number} of {count}", number = index + 1);
-        (run.id().0.to_string().into(), text.into())
-    };
-    let options: Vec<_> = session.runs().iter().enumerate().map(option).collect();
-    let shown = session.run().id().0.to_string();
-    html! { <Choice label={t!("Run")} value={shown} {options} {onchoose} /> }
-}
-
-/// Draws the Compare button. It compares this run with another branch or run if there is one, and otherwise acts like
-/// `any_rule`.
-pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
-    if session.runs().len() == 1 && session.run().branches().len() == 1 {
-        return any_rule(dispatch);
-    }
+/// Draws the button that compares the shown branch with another branch or run.
+pub fn compare_with_other(dispatch: &Dispatch) -> Html {
     let name = t!("Compare with another branch or run");
-    labelled(dispatch, CompareAction::Automatic, name)
+    compare_button(dispatch, CompareAction::Automatic, name)
 }
 
-/// Draws the button that compares the run with and without a rule of Paxos. For a user's program, it compares the
-/// current code with the code that last passed its check.
-pub fn any_rule(dispatch: &Dispatch) -> Html {
-    let name = translate(PARTS.header.compare_label);
-    labelled(dispatch, CompareAction::AnyRule, name)
-}
-
-fn labelled(dispatch: &Dispatch, action: CompareAction, name: &'static str) -> Html {
+/// Draws a Compare button with this accessible name.
+pub fn compare_button(dispatch: &Dispatch, action: CompareAction, name: &'static str) -> Html {
     let onclick = press(dispatch, Action::Compare(action));
     html! { <button type="button" class="compares" aria-label={name} {onclick}>{ icon(icondata_lu::LuColumns2) }{ t!("Compare") }</button> }
 }

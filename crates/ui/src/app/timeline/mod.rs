@@ -6,7 +6,9 @@ mod drawing;
 mod gestures;
 mod margin;
 mod panel;
+mod runs;
 mod time_window;
 
 pub use chart::{CHART_EVENT, answer_chart, chart, chosen_view};
 pub use panel::timeline;
+pub use runs::any_rule;

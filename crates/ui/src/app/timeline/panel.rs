@@ -13,7 +13,6 @@ use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::browser::throttle::{READABLE, use_throttled};
 use crate::app::browser::wheel::use_wheel;
-use crate::app::playback::branches;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Action, Dispatch, Forecast, Page, PickedDiagram, Playback, ViewAction};
 use crate::app::widgets::buttons::{press, toggle};
@@ -35,6 +34,7 @@ use super::chart::{chart, chosen_view};
 use super::drawing::{find, highlighted, legend, ticks};
 use super::gestures::Gestures;
 use super::margin::{ALL, Margin, filter};
+use super::runs::{compare, runs};
 use super::time_window::{TimeWindow, default_span};
 
 /// The minimum height of a lane, in pixels, like the other heights here.
@@ -95,8 +95,8 @@ fn Timeline(props: &TimelineProps) -> Html {
         <section class="timeline" aria-label={t!("Diagram")}>
             <div class="bar">
                 <div class="segments" role="group" aria-label={t!("View")}>{ for views.map(button) }</div>
-                { branches::runs(&session, dispatch) }
-                { branches::compare(&session, dispatch) }
+                { runs(&session, dispatch) }
+                { compare(&session, dispatch) }
             </div>
             if view.is_diagram() {
                 { chart(&playback, view) }

@@ -153,8 +153,13 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Returns what else the user can do while the caption asks for the first press of Play.
+/// Returns what else the user can do: while the caption asks for the first press of Play, or until the first action in
+/// a live cluster.
 fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
+    let is_untouched = || run.commands().next().is_none() && page.experiment_caption().is_none();
+    if page.offers_experiments() && is_untouched() {
+        return Some(t!("Pick an experiment, or crash a server."));
+    }
     if !run.is_fresh() || page.is_manual() {
         return None;
     }
