@@ -215,6 +215,18 @@ fn a_rejected_command_stays_in_flight_and_the_last_log_is_named() {
 }
 
 #[test]
+fn a_proposer_that_insists_on_the_reported_value_ignores_nothing() {
+    let insists = |own: &str| {
+        let start = "acceptors A B C\nbreak own-value-always\nP proposes x\nP prepare -> all\nP accept -> A";
+        let run = script(&format!(
+            "{start}\nQ proposes {own}\nQ prepare -> A B\nQ accept -> A B"
+        ));
+        text(&run, View::Sequence).contains("ignores the vote")
+    };
+    assert_eq!([insists("x"), insists("y")], [false, true]);
+}
+
+#[test]
 fn lanes_show_a_start_at_its_note_and_mark_an_overtaken_request() {
     let start = "acceptors A B C\nP proposes x\n";
     let noted = script(&format!(

@@ -158,16 +158,12 @@ fn divergence(comparison: &Comparison) -> Html {
         return html! { <p class="parted"><b>{ t!("Both runs are the same.") }</b></p> };
     };
     let says = comparison.sides.iter().zip(says).map(|(side, says)| {
-        let name = match side.run.recorded().get(*event) {
-            Some(next) if next.at > *at => t!(
-                "{name}, at {time}",
-                name = side.name,
-                time = comparison.moment(next.at)
-            ),
-            _ => side.name.clone(),
+        // A later event may well happen in both runs.
+        let says = match side.run.recorded().get(*event) {
+            Some(next) if next.at > *at => t!("nothing happens at that moment"),
+            _ => says.as_deref().unwrap_or(t!("nothing more happens")),
         };
-        let says = says.as_deref().unwrap_or(t!("nothing more happens"));
-        html! { <span><b>{ with_label(&name, "") }</b>{ full_stop(&says) }</span> }
+        html! { <span><b>{ with_label(&side.name, "") }</b>{ full_stop(&says) }</span> }
     });
     html! { <p class="parted"><b>{ with_space(&t!("The runs diverge at {time}.", time = comparison.moment(*at))) }</b>{ for says }</p> }
 }

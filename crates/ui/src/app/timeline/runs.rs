@@ -13,8 +13,7 @@ use crate::history::{Run, RunId, Session};
 
 /// Draws the dropdown of runs, if there are several.
 pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
-    let count = session.runs().len();
-    if count < 2 {
+    if session.runs().len() < 2 {
         return Html::default();
     }
     let onchoose = sender(dispatch, |id: String| {
@@ -22,12 +21,12 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
         Some(Action::History(HistoryAction::ShowRun(id)))
     });
     let option = |(index, run): (usize, &Run)| {
-        let text = t!("{number} of {count}", number = index + 1);
+        let text = t!("Run {number}", number = index + 1);
         (run.id().0.to_string().into(), text.into())
     };
     let options: Vec<_> = session.runs().iter().enumerate().map(option).collect();
     let shown = session.run().id().0.to_string();
-    html! { <Choice label={t!("Run")} value={shown} {options} {onchoose} /> }
+    html! { <Choice class="show" label={t!("Run")} value={shown} {options} {onchoose} /> }
 }
 
 /// Draws the Compare button. It compares this run with another branch or run if there is one, and otherwise acts like

@@ -108,7 +108,8 @@ impl<'a, P: Described> Strip<'a, P> {
         let rows = rows(&bands);
         let count = rows.iter().max().map_or(0, |last| last + 1);
         let height = PHASE_ROW.min(HEADER / count as f64);
-        Element::default().with_all(bands.iter().zip(rows).map(|(band, row)| {
+        let placed = || bands.iter().zip(&rows);
+        Element::default().with_all(placed().map(|(band, &row)| {
             let [from, to] = [band.start, band.end]
                 .map(|time| within(scale.x(time as f64), scale.left, scale.right));
             let top = scale.top - height * (row + 1) as f64;
@@ -123,13 +124,17 @@ impl<'a, P: Described> Strip<'a, P> {
                 true => t!("{ballot} votes"),
                 false => t!("{ballot} asks"),
             };
-            let fits =
-                |name: &String| height > FONT_SIZE && to - from > width(name, FONT_SIZE) + 8.0;
-            let name = [name, ballot].into_iter().find(fits);
+            // The ballot alone may extend beyond a short bar, as far as the next one.
+            let next = placed().find(|&(it, &its)| its == row && it.start > band.start);
+            let free = next.map_or(scale.right, |(it, _)| scale.x(it.start as f64));
+            let fits = |(name, end): &(String, f64)| {
+                height > FONT_SIZE && end - from > width(name, FONT_SIZE) + 6.0
+            };
+            let name = [(name, to), (ballot, free)].into_iter().find(fits);
             let baseline = top + height * 0.45 + 4.0;
             Element::new("g", &["phase", CLASSES[hues.of(band.ballot.proposer)]])
                 .with(area)
-                .with_all(name.map(|name| text("", from + 4.0, baseline, name)))
+                .with_all(name.map(|(name, _)| text("", from + 4.0, baseline, name)))
         }))
     }
 

@@ -28,21 +28,27 @@ pub fn gist(names: &Names, id: ProcessId, step: &Step) -> Option<Gist> {
 }
 
 fn proposer(step: &ProposerStep) -> Option<Gist> {
-    let (ballot, source) = match *step {
+    let (ballot, value, source) = match *step {
         ProposerStep::Started {
             ballot, own_value, ..
         } => return Some(Gist::Starts(ballot, Some(own_value))),
         ProposerStep::PromiseIgnored { .. }
         | ProposerStep::VoteIgnored { .. }
         | ProposerStep::NackIgnored { .. } => return Some(Gist::IgnoresReply),
-        ProposerStep::PromiseQuorum { ballot, source, .. } => (ballot, source),
+        ProposerStep::PromiseQuorum {
+            ballot,
+            value,
+            source,
+            ..
+        } => (ballot, value, source),
         _ => return None,
     };
     let (vote, own, is_ignored) = match source {
         ValueSource::Own => return None,
         ValueSource::Adopted { vote, instead_of } => (vote, Some(instead_of), false),
         ValueSource::Insisted { highest } | ValueSource::Misled { highest, .. } => {
-            (highest, None, true)
+            // A faulty proposer that happens to propose the right value has ignored nothing.
+            (highest, None, highest.value != value)
         }
     };
     Some(Gist::Adopts(Adoption {
