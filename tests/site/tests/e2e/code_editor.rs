@@ -465,7 +465,7 @@ fn the_slider_keeps_the_focus_when_it_opens_a_branch() {
         page.click_button("Undo").await;
         page.tab_to("Position").await;
         seek(&page, 1.0).await;
-        wait_for_text(&page, ".branch-switch b", "Branch").await;
+        wait_for_text(&page, ".branch-switch .items", "Branch 1").await;
         assert_eq!(page.focused_name().await, "Position");
     });
 }
