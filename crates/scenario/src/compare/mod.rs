@@ -53,14 +53,14 @@ impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
         // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
-        Self::within(run, name, title, limits::LINK_EVENTS)
+        let until = run.scenario().until;
+        Self::within(run, name, title, until, limits::LINK_EVENTS)
     }
 
-    /// Like [`Side::new`], but stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
-    /// replay: the number of events, plus a surcharge for expensive operations.
-    fn within(mut run: Run<P>, name: String, title: String, max_work: u64) -> Self {
+    /// Like [`Side::new`], but plays to `until`, and stops once the run's `work` has grown by `max_work`. Work is the
+    /// cost of a replay: the number of events, plus a surcharge for expensive operations.
+    fn within(mut run: Run<P>, name: String, title: String, until: Millis, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
-        let until = run.scenario().until;
         let max_work = run.work() + run.affordable(max_work);
         while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step()
         {
@@ -177,6 +177,11 @@ impl Comparison {
 
     /// Compares the run with and without `rule`. Each side may add at most `max_work` to the cost of the run.
     fn of_rule_within(run: &Run, rule: AnyMutation, max_work: u64) -> Result<Self, SetupError> {
+        // The user may have played beyond the end of the scenario, and the replay must get as far.
+        let until = run.scenario().until.max(run.end().time);
+        let side = |run, name: &str, title: &str| {
+            Side::within(run, name.into(), title.into(), until, max_work)
+        };
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
         // `has_rule` is true if the setup has the mutation, that is, if it breaks the rule.
         let (intact, broken) = match run.scenario().setup.has_rule(rule) {
@@ -188,8 +193,8 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(intact, t!("With the rule").into(), with.into(), max_work),
-                Side::within(broken, t!("Without it").into(), without.into(), max_work),
+                side(intact, t!("With the rule"), with),
+                side(broken, t!("Without it"), without),
             ])
         })
     }

@@ -67,6 +67,18 @@ fn a_comparison_by_rule_ends_soon_after_its_runs_stall() {
 }
 
 #[test]
+fn both_sides_play_as_far_as_the_user_has() {
+    let mut run = started("live-cluster");
+    let played = run.scenario().until.after(Millis(1_000));
+    while run.cluster().now() < played && run.step() {}
+    let comparison = Comparison::of_any_rule(&run, Comparison::most_telling(&run)).unwrap();
+    for side in &comparison.sides {
+        let next = side.run.next_due().unwrap();
+        assert!(next >= played, "{} stops before {next:?}", side.name);
+    }
+}
+
+#[test]
 fn with_the_rule_one_value_is_chosen_and_without_it_two() {
     for (id, rule) in [
         ("accept-ignores-promise", Mutation::AcceptIgnoresPromise),
