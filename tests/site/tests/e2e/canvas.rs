@@ -312,6 +312,29 @@ fn the_panel_stays_open_beside_a_card_and_is_remembered() {
     });
 }
 
+#[test]
+fn keys_do_not_act_on_what_the_mouse_has_focused() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        let has_focus = "document.activeElement.matches('svg.stage')";
+        let (from, to) = (page.position_of("B").await, page.free_spot().await);
+        page.drag(Pointer::Mouse, from, to).await;
+        wait_for_js(&page, "a drag focuses the stage", has_focus).await;
+
+        page.tap(Pointer::Mouse, page.position_of("A").await).await;
+        page.button("Crash A").await;
+        page.press_key(key::ESCAPE).await;
+        let is_released = format!("{has_focus} && !document.querySelector('.process.selected')");
+        wait_for_js(&page, "Escape releases the card", &is_released).await;
+
+        page.click_button("Add acceptor").await;
+        page.press_key(" ").await;
+        page.button("Pause").await;
+        let processes = "return document.querySelectorAll('[data-process]').length";
+        assert_eq!(page.eval::<u32>(processes).await, 6);
+    });
+}
+
 /// Drags B, and asserts that its card is under the pointer before it is released.
 async fn assert_card_follows(page: &Page, pointer: Pointer) {
     let record = "addEventListener('pointerup', () => {

@@ -1,10 +1,11 @@
 //! The global keyboard shortcuts. They work wherever the focus is, unless the focused control uses the key itself.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::parts::PARTS;
@@ -89,15 +90,28 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
         // Listen on the body, so that the focused element gets the key first and can stop it.
-        let listener = find::<web_sys::Element>("body").map(|body| {
-            let capture = EventListenerOptions::run_in_capture_phase();
-            let typing = EventListener::new_with_options(&body, "keydown", capture, |event| {
-                redirect_typing(event.unchecked_ref())
+        let listener = find::<Element>("body").map(|body| {
+            // A browser shows the focus as soon as a key is pressed, so ask when the focus arrives.
+            let is_unseen = Rc::new(Cell::new(false));
+            let focus = listen(&body, "focusin", {
+                let is_unseen = is_unseen.clone();
+                move |_| is_unseen.set(find::<Element>(":focus-visible").is_none())
             });
-            let shortcuts = listen(&body, "keydown", move |event| {
-                on_key(event.unchecked_ref(), &latest, &dispatch);
+            let shortcuts = move |event: &Event| on_key(event.unchecked_ref(), &latest, &dispatch);
+            let capture = EventListenerOptions {
+                passive: false,
+                ..EventListenerOptions::run_in_capture_phase()
+            };
+            let early = EventListener::new_with_options(&body, "keydown", capture, {
+                let shortcuts = shortcuts.clone();
+                move |event| {
+                    redirect_typing(event.unchecked_ref());
+                    if is_unseen.get() {
+                        leave_clicked_button(event.unchecked_ref(), &shortcuts);
+                    }
+                }
             });
-            [typing, shortcuts]
+            [focus, early, listen(&body, "keydown", shortcuts)]
         });
         move || drop(listener)
     });
@@ -125,6 +139,18 @@ fn redirect_typing(event: &KeyboardEvent) {
     let is_taken = event.ctrl_key() || event.meta_key() || is_in_field;
     if is_text && !is_taken && start_typing(VALUE_FIELD).is_some() {
         event.stop_propagation();
+    }
+}
+
+/// Keeps Space and Escape from a button or card that has the focus only because it was clicked. They go to the
+/// `shortcuts`, and the focus to the stage.
+fn leave_clicked_button(event: &KeyboardEvent, shortcuts: &dyn Fn(&Event)) {
+    let is_on_button = closest(event, "button, [role=button]").is_some();
+    let is_in_popup = closest(event, "dialog, .menu.open, .popover").is_some();
+    if is_on_button && !is_in_popup && matches!(event.key().as_str(), " " | "Escape") {
+        event.stop_propagation();
+        focus_stage();
+        shortcuts(event);
     }
 }
 
@@ -208,7 +234,9 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
 fn is_for_control(event: &KeyboardEvent, key: &str) -> bool {
     let inside = |selector: &str| closest(event, selector).is_some();
     match key {
-        " " => inside("button, [type=checkbox], summary, [role=button], [role=slider], a[href]"),
+        " " => inside(
+            ":is(button, [type=checkbox], summary, [role=button], [role=slider], a[href]):focus",
+        ),
         "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']:not(.stage *)"),
         "Delete" | "Backspace" => event.default_prevented(),
         "ArrowLeft" | "ArrowRight" => {

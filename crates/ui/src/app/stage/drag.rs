@@ -221,9 +221,8 @@ impl Dragging {
         };
         match drag.place {
             Some(place) => {
-                if drag.on_field {
-                    focus_stage();
-                }
+                // The press has focused the card or its field, where the next key would act without any sign of it.
+                focus_stage();
                 let figure = positions.figure(self.frame, drag.id, place);
                 let place = positions.landing(self.frame, figure, Some(drag.id));
                 self.dispatch
