@@ -20,7 +20,7 @@ use crate::support::seeds::scaled;
 
 const SEEN: &str = include_str!("seen.paxos");
 const DUEL: &str = include_str!("duel.paxos");
-const LATE: &str = "acceptors A B C D\nquorums prepare 3, accept 2\nP proposes x in round 5\nP prepare -> A B C, no reply
+const LATE: &str = "acceptors A B C D\nquorums prepare 3, accept 2\nP proposes x in round 5\nP prepare -> A B C, no reply yet
 A B promise -> P\nC promise -> P\nP retries in round 9\nP accept in round 5 -> A D\nexpect chosen x\n";
 const GAP: &str = include_str!("gap.paxos");
 const FAULTS: &str = include_str!("faults.paxos");

@@ -40,7 +40,7 @@ A text script (a .paxos file, or - for standard input) has one phase per line:
   acceptors A B C
   P proposes x in round 3
   P prepare -> A B
-  P accept -> A B, no reply
+  P accept -> A B, no reply yet
   expect chosen x
 
 A program is your own algorithm in JavaScript; `paxos test --help` shows how to write one. By itself, it

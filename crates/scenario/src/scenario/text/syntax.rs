@@ -486,6 +486,10 @@ fn arrow(subject: &[Word], kind: Kind, mut rest: Vec<Word>, scope: Scope) -> Che
     while let Some(last) = rest.last() {
         let has_comma = last.follows_comma();
         let length = match (&keys(&rest)[..], fault) {
+            ([.., "no", "reply" | "replies", "yet"], _) => {
+                has_replies = false;
+                3
+            }
             ([.., "no", "reply" | "replies"], _) => {
                 has_replies = false;
                 2

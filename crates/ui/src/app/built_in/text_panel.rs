@@ -36,7 +36,7 @@ const REFERENCE: [(&str, &str); 21] = [
         mark!("Delivers P’s Prepare and the replies, in this order. Other messages stay delayed."),
     ),
     (
-        "P accept -> all, no reply",
+        "P accept -> all, no reply yet",
         mark!("Delivers P’s Accept, and delays the replies."),
     ),
     (

@@ -53,7 +53,7 @@ pub(super) fn line_of(action: &Action) -> String {
                     " twice"
                 }
             });
-            let replies = if *has_replies { "" } else { ", no reply" };
+            let replies = if *has_replies { "" } else { ", no reply yet" };
             format!(
                 "{senders} {}{slot}{} -> {receivers}{fault}{replies}",
                 kind.name(),
