@@ -125,13 +125,19 @@ fn operation_bar(
     };
     let whole = describe(run, operation);
     let fits = |text: &String| start <= start_for(text);
+    let mut words = whole.split(' ');
+    let is_read = words.next() == Some("get");
+    // A number is the value of the command's key, and is written as in the log's column of states.
+    let result = match (operation.answer, words.next()) {
+        (Some(Answer::Number(Some(number))), Some(key)) => format!("{key}={number}"),
+        _ => outcome(operation),
+    };
     // A read often returns the same number as the operation before it. Its short label therefore says “get”, so that it
     // does not look like a repeated command.
-    let is_read = whole.starts_with("get ");
     let verb = if is_read { "get " } else { "" };
-    let brief = format!("{verb}{}", outcome(operation));
+    let brief = format!("{verb}{result}");
     // Take the longest label that fits in the bar.
-    let label = [whole.clone(), brief.clone(), outcome(operation)]
+    let label = [whole.clone(), brief.clone(), result, outcome(operation)]
         .into_iter()
         .find(fits);
     // A server answers a local read at once, so the bar is too short for a label. For the server's latest operation,

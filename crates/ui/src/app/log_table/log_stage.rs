@@ -109,7 +109,7 @@ fn LogStage<R: LogReader>(props: &StageProps) -> Html {
                     } else {
                         { R::table(page, run, ledger, &painter, room) }
                     }
-                    if !is_guided { { timeline(run, ledger, room.width) } }
+                    if !is_guided { { timeline(run, ledger, room.width_for_clients()) } }
                 </div>
                 if !is_guided || trouble.1.is_some() { { verdict(run, ledger, trouble) } }
             </div>

@@ -67,6 +67,12 @@ impl Room {
             beside
         }
     }
+
+    /// Returns the width for the clients' timeline, whose font stops growing at 14 pixels.
+    pub fn width_for_clients(self) -> f64 {
+        let (font, _) = self.font;
+        self.width * (font / 14.0).max(1.0)
+    }
 }
 
 #[cfg(test)]

@@ -235,7 +235,9 @@ fn cell(
     } else {
         ballot
     };
-    html! { <Entry {slot} {class} sign={(state.sign(), label(state))} {title} {words} {number} {ballot} /> }
+    let is_abbreviated = !is_change && !command.starts_with(&words);
+    let whole = is_abbreviated.then_some(command);
+    html! { <Entry {slot} {class} sign={(state.sign(), label(state))} {title} {words} {number} {whole} {ballot} /> }
 }
 
 fn label(state: State) -> &'static str {
