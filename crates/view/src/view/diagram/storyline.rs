@@ -18,10 +18,16 @@ use super::{Mark, Sign};
 const ROWS: [f64; 2] = [-11.0, 20.0];
 /// The least gap between two labels, in pixels.
 const GAP: f64 = 10.0;
+/// The width of a mark, in pixels.
+const WIDTH: f64 = 10.0;
 /// The distance between the marks of faults that happen together, in pixels.
 const STEP: f64 = 14.0;
 /// The width up to which a label may take more than half of its scale, in pixels.
 const SHORT: f64 = 80.0;
+
+fn is_fault(sign: Sign) -> bool {
+    matches!(sign, Sign::Crash | Sign::Restart)
+}
 
 /// The extents of the labels in each row.
 #[derive(Default)]
@@ -50,12 +56,12 @@ impl Rows {
 
 impl<'a, P: Described> Strip<'a, P> {
     /// Draws the turning points on the first lane, each with its label above or below it. Where they are crowded,
-    /// violations get a label before faults do, and faults before choices.
+    /// violations get their room before faults do, and faults before choices.
     pub fn storyline(&self) -> Element {
         let mut previous = f64::MIN;
         let spread = |&(mark, fact): &(Mark, &'a Fact<P>)| {
             let x = self.scale.x(mark.at as f64);
-            if !matches!(mark.sign, Sign::Crash | Sign::Restart) {
+            if !is_fault(mark.sign) {
                 return (mark, fact, x);
             }
             // Faults often come together, so each steps a little aside from the one before it.
@@ -69,10 +75,11 @@ impl<'a, P: Described> Strip<'a, P> {
             Sign::Crash | Sign::Restart => 2,
             Sign::Chosen | Sign::Learned => 3,
         });
-        let (scale, mut rows, mut moments) = (self.scale, Rows::default(), Vec::new());
+        let (scale, mut rows, mut taken) = (self.scale, Rows::default(), Vec::new());
         let draw = |(mark, fact, x): (Mark, &Fact<P>, f64)| {
-            // One mark stands for all violations at a moment.
-            if mark.sign == Sign::Violated && moments.contains(&mark.at) {
+            // A mark would cover a more important one in its place. Faults have stepped aside instead.
+            let is_taken = taken.iter().any(|other: &f64| (other - x).abs() < WIDTH);
+            if is_taken && !is_fault(mark.sign) {
                 return None;
             }
             let (class, full) = self.turning_point(fact)?;
@@ -82,7 +89,7 @@ impl<'a, P: Described> Strip<'a, P> {
                 let at = rows.reserve(&says, x, &scale)?;
                 Some(text(&format!("says outcome {class}"), at.x, at.y, says))
             });
-            moments.push(mark.at);
+            taken.push(x);
             let (kind, data) = match fact {
                 Fact::Healed { .. } => ("learned", "M-5 0H5M0-5V5"),
                 _ => mark.sign.drawn(),
