@@ -46,7 +46,7 @@ impl Page {
         let why = t!("The bug needs other faults, so this new run follows a script.");
         self.notify(sentences([
             why.into(),
-            t!("Undo brings back the old one.").into(),
+            t!("Undo brings back the old run.").into(),
         ]));
     }
 

@@ -133,7 +133,7 @@ impl Page {
                 None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
                 None => t!("The run starts over.").into(),
             };
-            let back = t!("Undo brings back the old one.");
+            let back = t!("Undo brings back the old run.");
             self.notify(sentences([why, consequence, back.into()]));
         }
         is_saved

@@ -102,7 +102,7 @@ pub(super) fn ballots(
     // A column's key is its ballot's place in the order of starts.
     let started = table.columns.iter().map(|it| it.key + 1).max();
     let count = started.unwrap_or_default() - table.columns.len();
-    let unshown = (count > 0).then(|| html! { <span>{ t!("{count} earlier ballot is not shown" | "{count} earlier ballots are not shown") }</span> });
+    let unshown = (count > 0).then(|| html! { <span>{ t!("{count} other ballot is not shown" | "{count} other ballots are not shown") }</span> });
     let heads = match table.columns.is_empty() {
         true => html! { <td class="none">{ t!("No ballot has started.") }</td> },
         false => table.columns.iter().map(|it| head(&look, it)).collect(),
