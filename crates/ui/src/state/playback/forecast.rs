@@ -8,6 +8,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_scenario::possible::{self, Possible};
+use paxos_view::view::diagram::strip::is_rival;
 
 use crate::Active;
 use crate::base::t;
@@ -325,11 +326,7 @@ pub(in crate::state) fn is_fault(command: &Command) -> bool {
 
 fn mark(fact: &Fact) -> Option<Mark> {
     match fact {
-        Fact::Chosen {
-            vote,
-            before: Some(before),
-            ..
-        } if before.value != vote.value => Some(Mark::Conflict),
+        _ if is_rival(fact) => Some(Mark::Conflict),
         Fact::Violated {
             invariant: Invariant::FreshReads,
         } => Some(Mark::Conflict),

@@ -123,7 +123,7 @@ pub(crate) const LEAST_AREA: f64 = 0.5;
 /// The margins for a crowd's shapes and the captions below them.
 const EDGE: Edge = [44.0, 62.0, 92.0, 62.0];
 /// The margins on a narrow stage.
-const SMALL_EDGE: Edge = [36.0, 52.0, 64.0, 52.0];
+const SMALL_EDGE: Edge = [36.0, 52.0, 76.0, 52.0];
 
 /// The horizontal distance in pixels that two full-size processes need.
 const MIN_DISTANCE_X: f64 = 84.0;
