@@ -7,6 +7,8 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';
 
+import { Reader, encodeName, leb128, sectionOf, withSize } from './wasm.mjs';
+
 /** The length of the *grams*, the sequences of bytes by which functions are compared. */
 const GRAM = 6;
 /** A gram that is in more functions than this says nothing about their similarity. */
@@ -19,21 +21,8 @@ const CODE_SECTION = 10;
 
 /** @type {(module: Buffer) => Buffer[]} */
 function bodiesOf(module) {
-  let at = 8;
-  const number = () => {
-    for (let value = 0, shift = 0; ; shift += 7) {
-      value |= (module[at] & 127) << shift;
-      if (module[at++] < 128) return value;
-    }
-  };
-  const sized = () => {
-    const size = number();
-    at += size;
-    return module.subarray(at - size, at);
-  };
-  while (number() !== CODE_SECTION) sized();
-  number();
-  return Array.from({ length: number() }, sized);
+  const reader = new Reader(sectionOf(module, CODE_SECTION).content);
+  return Array.from({ length: reader.number() }, () => reader.sized());
 }
 
 /** @type {(body: Buffer) => number[]} */
@@ -89,17 +78,10 @@ function placesOf(bodies) {
   return places;
 }
 
-/** @type {(value: number) => number[]} */
-const leb128 = value => (value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >>> 7)]);
-/** @type {(bytes: number[]) => number[]} */
-const withSize = bytes => [...leb128(bytes.length), ...bytes];
-/** @type {(text: string) => number[]} */
-const name = text => withSize([...Buffer.from(text)]);
-
 /** Returns the section that names the functions after the first `imports` by their places. */
 function nameSection(/** @type {number} */ imports, /** @type {number[]} */ places) {
-  const entries = places.flatMap((place, index) => [...leb128(imports + index), ...name(String(1e6 + place))]);
-  return Buffer.from([0, ...withSize([...name('name'), 1, ...withSize([...leb128(places.length), ...entries])])]);
+  const entries = places.flatMap((place, index) => [...leb128(imports + index), ...encodeName(String(1e6 + place))]);
+  return Buffer.from([0, ...withSize([...encodeName('name'), 1, ...withSize([...leb128(places.length), ...entries])])]);
 }
 
 const [wasmOpt, output, ...options] = process.argv.slice(2);
