@@ -158,6 +158,27 @@ fn sixteen_clients_hide_neither_the_servers_nor_the_verdict() {
 }
 
 #[test]
+fn a_command_field_stays_in_place_while_its_hint_changes() {
+    browser_test(async |page| {
+        page.set_viewport(390, 844).await;
+        page.open("?scenario=live-cluster&autoplay=false").await;
+        let client = page.position_of("Ann").await;
+        page.tap(Pointer::Mouse, client).await;
+        let has_focus = "document.activeElement.matches('.popover input')";
+        wait_for_js(&page, "the field has the focus", has_focus).await;
+        page.wait_for_animations().await;
+        let top = "return document.activeElement.getBoundingClientRect().top";
+        let before: f64 = page.eval(top).await;
+        for key in ["g", "e", "t", " ", "x"] {
+            page.press_key(key).await;
+        }
+        let is_valid = "document.querySelector('.popover .why:empty')";
+        wait_for_js(&page, "the hint is gone", is_valid).await;
+        assert!((page.eval::<f64>(top).await - before).abs() < 1.0);
+    });
+}
+
+#[test]
 fn an_embed_shows_the_leader_the_log_and_the_verdict() {
     browser_test(async |page| {
         let tag = "<paxos-playground scenario=live-cluster speed=8 autoplay></paxos-playground>";

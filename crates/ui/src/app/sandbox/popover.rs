@@ -58,12 +58,17 @@ struct PopoverProps {
 fn Popover(props: &PopoverProps) -> Html {
     let node = use_node_ref();
     let anchor = props.anchor.clone();
+    let previous = use_mut_ref(|| None);
     let bar = node.clone();
     let position = Rc::new(move || place(&bar.cast::<HtmlElement>()?, anchor.as_ref()));
     {
         let (position, node) = (position.clone(), node.clone());
+        let has_moved = previous.replace(props.anchor.clone()) != props.anchor;
         use_effect(move || {
-            position();
+            // The hint below a field changes the card's height, which must not move the field while it is in use.
+            if has_moved || find::<Element>(".popover .propose:focus-within").is_none() {
+                position();
+            }
             // The event of a section that opens does not bubble.
             let capture = EventListenerOptions::run_in_capture_phase();
             let listener = node.get().map(|bar| {
