@@ -138,7 +138,9 @@ class PaxosDiagram extends HTMLElement {
       const [, from, , until] = drawn.part;
       const isGone = until !== undefined && until <= at;
       drawn.node.setAttribute('class', isGone || (isLog && from > at) ? 'absent' : from > at ? 'ahead' : '');
-      if (!isGone && from <= at && from >= (latest?.part[1] ?? 1)) latest = drawn;
+      // The view follows the picture, in which a note has its number, and not the list of notes below it.
+      if (isGone || drawn.node.firstElementChild?.matches('.footnote')) continue;
+      if (from <= at && from >= (latest?.part[1] ?? 1)) latest = drawn;
     }
     if (!isWhole) this.#reveal(latest?.node);
   }

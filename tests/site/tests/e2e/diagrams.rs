@@ -53,6 +53,25 @@ fn the_panel_starts_with_the_sequence_of_a_script_and_seeks() {
 }
 
 #[test]
+fn the_sequence_follows_its_rows_and_not_its_list_of_notes() {
+    browser_test(async |page| {
+        page.set_viewport(1280, 600).await;
+        page.open_in_sandbox("?scenario=late-proposer").await;
+        page.show_tab("Diagram").await;
+        wait_for(&page, &format!("{CHART}?.querySelector('.footnote')")).await;
+        let focus = "document.querySelector('svg.stage').focus(); return null";
+        page.eval::<()>(focus).await;
+        page.press_key(key::END).await;
+        wait_for(&page, &format!("!{CHART}.querySelector('.ahead')")).await;
+        let shows_rows = format!(
+            "const box = document.querySelector('paxos-diagram').getBoundingClientRect();
+            return {CHART}.querySelector('.footnote').getBoundingClientRect().top > box.top + box.height / 2"
+        );
+        assert!(page.eval::<bool>(&shows_rows).await);
+    });
+}
+
+#[test]
 fn the_picked_view_outlasts_edits_but_not_a_change_to_manual_delivery() {
     browser_test(async |page| {
         page.open_in_sandbox("?scenario=late-proposer").await;

@@ -138,7 +138,7 @@ impl Sheet {
         for (place, (index, (events, text))) in notes.enumerate() {
             let block = Block::new(text, Look::Bare, INK, self.room() - MARK - 8.0);
             let top = self.y + if place == 0 { 12.0 } else { 8.0 };
-            let note = Element::default()
+            let note = Element::new("g", &["footnote"])
                 .with(mark(index, MARGIN + MARK / 2.0, top + LINE / 2.0))
                 .with(block.draw(MARGIN + MARK + 8.0, top, Align::Left));
             self.add(*events, note);
