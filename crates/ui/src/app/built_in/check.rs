@@ -17,11 +17,12 @@ use yew::prelude::*;
 use crate::app::browser::focus::{focus_next_button, focus_soon};
 use paxos_scenario::question::{Extension, outline};
 
-use crate::app::browser::dom::{reveal, scroll_to_top};
+use crate::app::browser::dom::{reveal, root, scroll_to_top};
 use crate::app::state::{
     Action, ChallengeAction, Dispatch, OpenAction, Page, PageProps, Screen, ScreenAction,
     ViewAction,
 };
+use crate::base::t;
 use about::{about, about_extension};
 use choices::choices;
 use outcome::{Outcome, Statistics, progress, result};
@@ -73,7 +74,7 @@ pub fn Check(props: &PageProps) -> Html {
     };
     html! {
         <section class="checker" lang="en" aria-labelledby="check-title" data-check={status}>
-            <h2 id="check-title">{ "Check every schedule" }</h2>
+            <h2 id="check-title" lang={root().map(|it| it.lang())}>{ t!("opens English" @ "Check every schedule") }</h2>
             <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
             if matches!(*search, Status::Running(_)) {
                 <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
