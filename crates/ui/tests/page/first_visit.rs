@@ -104,11 +104,18 @@ fn every_step_says_what_happened() {
 fn the_live_clusters_commands_look_different() {
     let cluster = built_in(LIVE).unwrap().play(|_, _| {}).unwrap();
     let count = cluster.values().len();
-    let cells =
-        BTreeSet::from_iter((0..count as u32).map(|value| in_cell(&cluster, Value(value)).0));
+    let cells = BTreeSet::from_iter((0..count as u32).map(|value| in_cell(&cluster, Value(value))));
     assert!(count > 2 && cells.len() == count, "{cells:?}");
-    let expected = ["#1 add", "#2 add", "#3 add", "#4 add", "get x", "no-op"];
-    assert_eq!(Vec::from_iter(cells), expected);
+    let expected = [
+        "add x 1",
+        "add x 1 #2",
+        "add x 1 #3",
+        "add x 1 #4",
+        "get x",
+        "no-op",
+    ];
+    let texts = cells.into_iter().map(|(words, number)| words + number);
+    assert_eq!(Vec::from_iter(texts), expected);
 }
 
 #[test]

@@ -52,12 +52,9 @@ pub struct EntryProps {
     pub sign: (&'static str, &'static str),
     pub title: Option<String>,
     pub words: String,
-    /// The " #n" suffix that distinguishes equal commands. It follows `words`, and only screen readers get it.
+    /// The " #n" suffix that distinguishes equal commands. It follows `words`, which give way to it in a narrow cell.
     #[prop_or_default]
     pub number: String,
-    /// The command that `words` abbreviates. It takes their place in a cell that is wide enough.
-    #[prop_or_default]
-    pub whole: Option<String>,
     pub ballot: String,
 }
 
@@ -67,7 +64,7 @@ pub fn Entry(props: &EntryProps) -> Html {
     html! {
         <td data-slot={props.slot.to_string()}>
             <div class={props.class.clone()} title={props.title.clone()}>
-                <span translate="no" class="says" data-whole={props.whole.clone()}>{ &props.words }<span class="unseen">{ &props.number }</span></span>
+                <span translate="no" class="says"><span>{ &props.words }</span><small>{ &props.number }</small></span>
                 <span translate="no" class="ballot">{ &props.ballot }</span>
                 <i role="img" aria-label={props.sign.1}>{ props.sign.0 }</i>
             </div>

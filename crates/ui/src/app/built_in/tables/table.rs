@@ -43,7 +43,7 @@ impl LogReader for Ledger {
         let cluster = known.as_ref().unwrap_or(run.cluster());
         // Whether there is room for the column with each server's state machine.
         let has_stores = room.width >= MARGIN + 3.0 * SLOT;
-        let most = ((room.width - MARGIN) / SLOT).max(3.0) as usize;
+        let most = ((room.width - MARGIN) / slot_width(cluster, room)).max(3.0) as usize;
         let Some(table) = LogTable::newest(cluster, most) else {
             return Html::default();
         };
@@ -96,6 +96,14 @@ impl LogReader for Ledger {
                 onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
         }
     }
+}
+
+/// Returns the least width of a slot. A workload's commands have numbers, and in a tight row the sign follows them.
+fn slot_width(cluster: &Cluster, room: Room) -> f64 {
+    if !cluster.has_workload() {
+        return SLOT;
+    }
+    SLOT + if room.is_tight { 18.0 } else { 8.0 }
 }
 
 /// Returns the contents of a server's state machine, if they are `known`. A former member's would look like those of a
@@ -235,9 +243,7 @@ fn cell(
     } else {
         ballot
     };
-    let is_abbreviated = !is_change && !command.starts_with(&words);
-    let whole = is_abbreviated.then_some(command);
-    html! { <Entry {slot} {class} sign={(state.sign(), label(state))} {title} {words} {number} {whole} {ballot} /> }
+    html! { <Entry {slot} {class} sign={(state.sign(), label(state))} {title} {words} {number} {ballot} /> }
 }
 
 fn label(state: State) -> &'static str {

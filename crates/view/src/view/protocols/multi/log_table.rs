@@ -179,15 +179,18 @@ pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
     let end = command.rfind(" #").filter(is_number);
     let (words, number) = command.split_at(end.unwrap_or(command.len()));
     let is_change = cluster.membership().is_some_and(|all| all.is_change(value));
-    if cluster.is_workload_command(words) {
-        return (
-            numbered(words, number.strip_prefix(" #").unwrap_or("1")),
-            "",
-        );
-    }
     let short = SHORT.iter().filter(|_| is_change);
     let abbreviate = |text: String, (long, short): &(&str, &str)| text.replacen(long, short, 1);
     (short.fold(words.into(), abbreviate), number)
+}
+
+/// Returns a command as one text, for a cell of an exported picture.
+pub(super) fn in_picture(cluster: &Cluster, value: Value) -> String {
+    let (words, number) = in_cell(cluster, value);
+    if cluster.is_workload_command(&words) {
+        return numbered(&words, number.strip_prefix(" #").unwrap_or("1"));
+    }
+    words
 }
 
 impl LogTable {

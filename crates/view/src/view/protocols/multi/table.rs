@@ -5,7 +5,7 @@ use crate::base::{mark, phrase, t, tp};
 use crate::protocol::Any;
 use crate::view::description::{Moment, Tabulator};
 use crate::view::hues::Hues;
-use crate::view::log_table::{self, LogTable, State, in_cell, shown_vote};
+use crate::view::log_table::{self, LogTable, State, in_picture, shown_vote};
 use crate::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 const LEGEND: [(Mark, &str); 3] = [
@@ -32,7 +32,7 @@ impl Tabulator<Any> for LogTabulator {
                     (t!("✗ conflict").into(), Tone::Violation)
                 }
                 Some(value) => (
-                    format!("◆ {}", in_cell(moment.cluster, value).0),
+                    format!("◆ {}", in_picture(moment.cluster, value)),
                     Tone::Chosen,
                 ),
                 None => (
@@ -84,7 +84,7 @@ fn cell(moment: &Moment<Any>, log: &LogTable, row: &log_table::Row, index: usize
             State::Chosen | State::Executed => Mark::Framed,
         },
         hue: Some(Hues(moment.setup).of_vote(vote)),
-        text: in_cell(moment.cluster, vote.value).0,
+        text: in_picture(moment.cluster, vote.value),
         detail: match is_own.then_some(vote.ballot) {
             None => tp!("learned"),
             // An author's label, such as 5, could be taken for a part of the command.
