@@ -201,6 +201,10 @@ pub trait Comparing {
     /// Compares the shown run with and without a rule.
     fn compare_rule(&mut self, rule: AnyMutation);
 
+    /// Plays a run in which a rule has just been switched to the given time, or only until the rule first matters. The
+    /// text says which rule has changed.
+    fn return_with_rule(&mut self, _: AnyMutation, _: Millis, _: String) {}
+
     /// Returns whether the shown comparison is of two different programs.
     fn compares_programs(&self) -> bool {
         false

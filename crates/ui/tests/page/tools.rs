@@ -195,6 +195,29 @@ fn the_suggestions_lead_to_two_chosen_values() {
 }
 
 #[test]
+fn a_switched_rule_keeps_the_moment_unless_it_has_already_mattered() {
+    let switch = |user: &mut User, is_on| {
+        let bug = Mutation::OwnValueAlways.into();
+        user.edit(ClusterAction::SetMutation(bug, is_on));
+        user.run().cluster().now()
+    };
+    let mut user = duel();
+    user.act(Action::View(ViewAction::Draft(user.id("Q"), String::new())));
+    user.propose("P", "Hello");
+    user.act(Action::Time(TimeAction::RunTo(Millis(1_000))));
+    let settled = user.run().cluster().now();
+    assert_eq!(switch(&mut user, true), settled);
+    assert!(user.run().cluster().chosen().is_some());
+
+    user.propose("Q", "World");
+    user.act(Action::Time(TimeAction::RunTo(Millis(2_000))));
+    let failed = user.run().cluster().now();
+    assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
+    let before_cause = switch(&mut user, false);
+    assert!(settled < before_cause && before_cause < failed);
+}
+
+#[test]
 fn a_bug_in_a_run_that_never_chooses_leads_to_the_model_checker() {
     let mut user = duel();
     let bug = Mutation::OwnValueAlways.into();
@@ -264,7 +287,7 @@ fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
     ));
     user.edit(ClusterAction::FindFailure);
     assert_eq!(user.page.tab(), Some(Tab::Check));
-    assert!(user.run().is_fresh());
+    assert!(!user.run().is_touched());
 
     let (own, title) = (user.run().id(), user.page.scenario().title.clone());
     let found = paxos_scenario::scenario::built_in("amnesia").unwrap();

@@ -8,8 +8,9 @@ use crate::compare::{Comparison, Side, Standing, differing};
 use crate::history::Run;
 use crate::protocol::AnyMutation;
 use crate::scenario::{About, built_in};
+use crate::simulation::Millis;
 
-use crate::state::{Comparing, Editing, Page, shown_branch};
+use crate::state::{Comparing, Editing, Mode, Page, TimeAction, shown_branch};
 
 impl Comparing for Page {
     fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
@@ -42,6 +43,26 @@ impl Comparing for Page {
             Ok(comparison) => self.show_comparison(comparison, None),
             Err(error) => self.warn(t!("Cannot compare: {reason}.", reason = error)),
         }
+    }
+
+    fn return_with_rule(&mut self, rule: AnyMutation, now: Millis, why: String) {
+        let was_playing = self.time.mode == Mode::Playing;
+        self.reduce_time(TimeAction::RunTo(now));
+        let compared = Comparison::of_any_rule(&self.run(), rule).ok();
+        let before_effect = compared.and_then(|both| {
+            let at = both.parting.as_ref()?.at;
+            (at <= now).then(|| both.moment_before(at))
+        });
+        let consequence = if let Some(time) = before_effect {
+            self.reduce_time(TimeAction::Seek(time));
+            t!("The run goes back to just before that first matters.")
+        } else {
+            t!("The run continues from here.")
+        };
+        if was_playing {
+            self.reduce_time(TimeAction::Play);
+        }
+        self.notify_of_new_run(why, consequence.into());
     }
 
     /// Compares the run with and without this rule.

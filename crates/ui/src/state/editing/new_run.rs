@@ -21,7 +21,7 @@ use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use crate::state::runs::history::OPEN;
 use crate::state::runs::undo_step::{Replaced, SavedState};
-use crate::state::{Editing, Lessons, Mode, Page, Runs, Timing};
+use crate::state::{Comparing, Editing, Lessons, Mode, Page, Runs, Timing};
 
 /// The description of a change that needs a new run.
 pub(in crate::state) struct Change {
@@ -126,17 +126,23 @@ impl Page {
         if let Some(Change { why, because, .. }) =
             change.filter(|_| is_saved && self.embed.is_none())
         {
-            // Screen readers announce the notice, so clear the live region, which would repeat it.
-            self.feedback.live_region = "".into();
             let consequence = match because {
                 Some(reason) => t!("{reason}, so this is a new run."),
                 None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
                 None => t!("The run starts over.").into(),
             };
-            let back = t!("Undo brings back the old run.");
-            self.notify(sentences([why, consequence, back.into()]));
+            self.notify_of_new_run(why, consequence);
         }
         is_saved
+    }
+
+    /// Shows the one notice about a new run: what has changed, and what follows from it.
+    pub(in crate::state) fn notify_of_new_run(&mut self, why: String, consequence: String) {
+        // Screen readers announce the notice, so clear the live region, which would repeat it.
+        self.feedback.live_region = "".into();
+        self.feedback.notices.clear();
+        let back = t!("Undo brings back the old run.");
+        self.notify(sentences([why, consequence, back.into()]));
     }
 
     /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
@@ -296,7 +302,14 @@ impl Page {
             true => t!("“{rule}” is on."),
             false => t!("“{rule}” is off."),
         };
-        self.begin_repeated(scenario, why, None);
+        let (old, now) = (self.run().id(), self.run().cluster().now());
+        // Manual deliveries are not repeated, so such a run cannot get back to where it was.
+        let is_timed = !self.scenario().setup.network.hand;
+        self.begin_repeated(scenario, why.clone(), None);
+        let is_own = self.is_sandbox() && self.embed.is_none();
+        if is_own && is_timed && now > Millis(0) && self.run().id() != old {
+            self.return_with_rule(mutation, now, why);
+        }
     }
 
     /// Repeats the run with other settings for membership changes and leases.

@@ -102,11 +102,11 @@ fn featured(page: &Page, setup: &Setup, dispatch: &Dispatch) -> Html {
         t!("This protocol has no bugs to switch on.")
     } else if page.run().branches().len() > 1 {
         t!(
-            "Correct Paxos never chooses two values. Switch on a bug, and every branch starts over with it."
+            "Correct Paxos never chooses two values. Switch on a bug, and every branch is replayed with it."
         )
     } else {
         t!(
-            "Correct Paxos never chooses two values. Switch on a bug, and your run starts over with it."
+            "Correct Paxos never chooses two values. Switch on a bug, and your run is replayed with it."
         )
     };
     html! {
