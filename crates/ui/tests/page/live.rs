@@ -118,6 +118,21 @@ fn chaos_does_not_begin_by_repairing_the_users_crash() {
 }
 
 #[test]
+fn chaos_keeps_a_cluster_busy_after_its_only_proposer_has_crashed() {
+    let mut user = User::open("");
+    user.open_scenario("hello");
+    user.step();
+    user.crash("P");
+    user.edit(ClusterAction::SetChaos(true));
+    user.act(Action::Time(TimeAction::RunTo(Millis(4_000))));
+    let run = user.run();
+    let proposals = run
+        .commands()
+        .filter(|(_, it)| matches!(it, Command::Propose { .. }));
+    assert!(proposals.count() >= 2);
+}
+
+#[test]
 fn undo_turns_chaos_off() {
     let mut user = live();
     user.edit(ClusterAction::SetChaos(true));

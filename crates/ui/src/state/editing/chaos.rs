@@ -21,9 +21,16 @@ pub(in crate::state) fn violation(run: &Run) -> Option<String> {
     })
 }
 
-/// Runs until the time `at`, and injects a random fault if one is possible.
+/// Runs until the time `at`, and injects a random fault if one is possible. An idle cluster has nothing to disturb, so
+/// there a proposal comes first.
 pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
+    if run.next_due().is_none() {
+        inject_where(run, |command| matches!(command, Command::Propose { .. }));
+        if run.next_due().is_some() {
+            return;
+        }
+    }
     inject_where(run, |_| true);
 }
 
