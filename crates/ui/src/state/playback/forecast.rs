@@ -253,6 +253,10 @@ impl Forecast {
             });
         }
         let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();
+        // While clients keep sending commands, choosing one is routine, and goes on beyond the forecast.
+        if scenario.setup.workload.is_some() {
+            marks.retain(|(mark, _)| *mark != Mark::Choice);
+        }
         Self {
             end: ahead.horizon(last_mark),
             marks,
