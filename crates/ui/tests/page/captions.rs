@@ -74,6 +74,29 @@ fn a_duel_is_explained() {
 }
 
 #[test]
+fn the_crash_of_the_last_proposer_is_not_called_harmless() {
+    let mut user = in_sandbox("hello");
+    user.step();
+    user.crash("P");
+    assert_eq!(
+        caption(&user),
+        "P crashes, so no proposer is left to start a ballot."
+    );
+}
+
+#[test]
+fn a_live_leader_that_skips_phase_1_is_announced_once() {
+    let mut user = in_sandbox(LIVE);
+    let rule = AnyMutation::named("no-phase-1").unwrap();
+    user.edit(ClusterAction::SetMutation(rule, true));
+    let seen = watch(&mut user);
+    let announced = seen
+        .iter()
+        .filter(|(text, ..)| text.contains("has skipped phase 1"));
+    assert_eq!(announced.count(), 1, "{seen:?}");
+}
+
+#[test]
 fn a_fault_says_what_it_means_for_quorums() {
     let mut user = in_sandbox("hello");
     user.step();

@@ -37,13 +37,17 @@ impl Page {
         let mut scenario = counterexample.clone();
         scenario.notes.clear();
         scenario.title = self.scenario().title.clone();
+        let why = if scenario.setup.processes == self.scenario().setup.processes {
+            t!("The bug needs other faults, so this new run follows a script.")
+        } else {
+            t!("The model checker has found this run in a cluster of its own.")
+        };
         let shows_ballots = self.shows_ballots();
         self.begin_counterexample(&scenario);
         self.show_ballots(shows_ballots);
         self.set_tab(None);
         let failure = self.forecast().failure();
         self.reduce_time(failure.map_or(TimeAction::Play, TimeAction::RunTo));
-        let why = t!("The bug needs other faults, so this new run follows a script.");
         self.notify(sentences([
             why.into(),
             t!("Undo brings back the old run.").into(),

@@ -140,7 +140,7 @@ impl Page {
             .is_none_or(|action| action + 1 == self.user_actions);
         if can_branch && is_first && self.explains_play() {
             self.sandbox.branch_tip = Some(self.user_actions);
-            self.notify(t!("Break something here, and a new branch begins.").into());
+            self.notify(t!("Change something here, and a new branch begins.").into());
         }
     }
 

@@ -56,6 +56,11 @@ pub(crate) fn turn<'a>(names: &Names, id: ProcessId, step: &'a AnyStep) -> Optio
     }
 }
 
+/// Returns whether a broken rule lets the leaders of a log propose without asking for promises.
+pub(crate) fn skips_phase_1(names: &Names) -> bool {
+    names.setup().has_rule(multi::Mutation::NoPhase1.into())
+}
+
 fn log_turn(step: &multi::Step) -> Option<Turn<'_>> {
     use multi::AcceptorStep::{AcceptRefused, PrepareRefused};
     match *step {

@@ -7,7 +7,7 @@ use crate::protocol::{Invariant, Kind, Unfinished};
 use crate::simulation::{Cluster, Envelope, Fact, Millis, Names};
 use crate::view::events::sentence;
 use crate::view::gist::Adoption;
-use crate::view::protocols::turns::{Turn, turn};
+use crate::view::protocols::turns::{Turn, skips_phase_1, turn};
 
 /// Only this many events are searched, because a search runs for every rendering.
 const MAX_SEARCHED: usize = 1_500;
@@ -64,9 +64,12 @@ fn rank(names: &Names, events: &Events, index: usize) -> Option<Rank> {
             _ => earlier == this,
         })
     };
+    // Without phase 1, a leader takes over with its first proposal.
+    let takes_over =
+        || skips_phase_1(names) && turns(names, events, index).all(|(_, id, _)| id != process);
     Some(match this {
         Turn::Rejects(..) | Turn::Learns(_) if is_repeated() => return None,
-        Turn::Appends(..) if is_live => return None,
+        Turn::Appends(..) if is_live && !takes_over() => return None,
         Turn::Rejects(..) => Rank::Rejection,
         Turn::Starts(..) => Rank::Start,
         Turn::Appends(..) => Rank::Proposal,
@@ -252,6 +255,10 @@ impl Caption<'_> {
                 acceptors = self.acceptors(quorum),
                 ballot = names.ballot(ballot)
             ),
+            Turn::Appends(slot, value) if skips_phase_1(names) => tp!(
+                "{me} has skipped phase 1, so it proposes {value} for slot {slot} without any promises.",
+                value = names.value(value)
+            ),
             Turn::Appends(slot, value) => tp!(
                 "{me} leads, so it proposes {value} for slot {slot} without new promises.",
                 value = names.value(value)
@@ -361,10 +368,14 @@ impl Caption<'_> {
     fn crash(&self, process: ProcessId) -> Phrase {
         let (cluster, me) = (self.names.cluster(), self.names.process(process));
         let quorums = cluster.quorums();
+        let running = running(cluster);
+        let proposes = |id| cluster.roles(id).proposer;
+        if proposes(process) && !running.iter().any(proposes) {
+            return tp!("{me} crashes, so no proposer is left to start a ballot.");
+        }
         if !quorums.is_acceptor(process) {
             return tp!("{me} crashes, but it is not an acceptor, so no quorum needs it.");
         }
-        let running = running(cluster);
         let left: ProcessSet = running
             .iter()
             .filter(|&id| quorums.is_acceptor(id))
