@@ -52,15 +52,22 @@ pub struct Side<P: Protocol = Any> {
 impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
-        let until = run.scenario().until;
-        Self::within(run, name, title, until, limits::LINK_EVENTS)
+        Self::reaching(run, name, title, Millis(0))
     }
 
-    /// Like [`Side::new`], but plays to `until`, and stops once the run's `work` has grown by `max_work`. Work is the
-    /// cost of a replay: the number of events, plus a surcharge for expensive operations.
-    fn within(mut run: Run<P>, name: String, title: String, until: Millis, max_work: u64) -> Self {
+    /// Like [`Side::new`], but plays at least to `time`. The user may have played the other side beyond the end of the
+    /// scenario, and this one would otherwise seem to stall.
+    #[doc(hidden)]
+    pub fn reaching(run: Run<P>, name: String, title: String, time: Millis) -> Self {
+        // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
+        Self::within(run, name, title, time, limits::LINK_EVENTS)
+    }
+
+    /// Like [`Side::reaching`], but stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
+    /// replay: the number of events, plus a surcharge for expensive operations.
+    fn within(mut run: Run<P>, name: String, title: String, time: Millis, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
+        let until = run.scenario().until.max(time);
         let max_work = run.work() + run.affordable(max_work);
         while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step()
         {
@@ -177,10 +184,9 @@ impl Comparison {
 
     /// Compares the run with and without `rule`. Each side may add at most `max_work` to the cost of the run.
     fn of_rule_within(run: &Run, rule: AnyMutation, max_work: u64) -> Result<Self, SetupError> {
-        // The user may have played beyond the end of the scenario, and the replay must get as far.
-        let until = run.scenario().until.max(run.end().time);
+        let played = run.end().time;
         let side = |run, name: &str, title: &str| {
-            Side::within(run, name.into(), title.into(), until, max_work)
+            Side::within(run, name.into(), title.into(), played, max_work)
         };
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
         // `has_rule` is true if the setup has the mutation, that is, if it breaks the rule.

@@ -183,6 +183,18 @@ fn a_log_is_compared_with_one_of_its_own_rules() {
 }
 
 #[test]
+fn a_new_branch_is_compared_as_far_as_the_old_one_was_played() {
+    let mut user = live();
+    user.act(Action::Time(TimeAction::RunTo(Millis(3_000))));
+    user.act(Action::Time(TimeAction::Seek(Millis(1_500))));
+    user.crash("B");
+    user.act(Action::Compare(CompareAction::Automatic));
+    for side in &user.page.side_by_side().unwrap().comparison.sides {
+        assert!(side.run.end().time > Millis(2_900), "{}", side.name);
+    }
+}
+
+#[test]
 fn a_server_that_is_added_joins_the_running_cluster() {
     let mut user = live();
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());

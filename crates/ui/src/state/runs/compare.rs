@@ -59,6 +59,11 @@ fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparis
     let [one, other] = branches.map(|(run, branch)| {
         let mut run = session.get(run)?.clone();
         run.switch(branch).ok()?;
+        Some(run)
+    });
+    let runs = [one?, other?];
+    let played = runs[0].end().time.max(runs[1].end().time);
+    let sides = runs.map(|run| {
         let (name, title) = if is_one_run {
             (
                 of_branch(run.branch()),
@@ -79,9 +84,9 @@ fn comparison_of(session: &Session, branches: [BranchRef; 2]) -> Option<Comparis
         } else {
             t!("{title}, with a bug")
         };
-        Some(Side::new(run, name, title))
+        Side::reaching(run, name, title, played)
     });
-    Some(Comparison::new([one?, other?]))
+    Some(Comparison::new(sides))
 }
 
 /// Returns the time of the next recorded step. A compared run is never simulated beyond its recorded end.
