@@ -387,9 +387,16 @@ impl Frame {
         // On a tall card the label is above the name and a quorum's sign, which it must not cover.
         let is_tall = self.cards.is_some_and(|cards| cards.form == Form::Tall);
         let lift = if is_tall { 1.6 } else { 0.25 };
+        let above = at.y - shape.half_height() - h * lift;
+        // At the top of the stage, it steps aside from that name instead.
+        let right = if is_tall && above < h / 2.0 {
+            shape.half_width() + w / 2.0
+        } else {
+            (shape.half_width() - 1.5 * w).max(0.0)
+        };
         let at = Point {
-            x: at.x + (shape.half_width() - 1.5 * w).max(0.0),
-            y: (at.y - shape.half_height() - h * lift).max(h + 1.0),
+            x: within(at.x + right, w, self.width - w),
+            y: above.max(h + 1.0),
         };
         Some(Area { at, w, h })
     }

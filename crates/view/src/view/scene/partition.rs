@@ -148,8 +148,10 @@ fn on_process(figure: (Point, Shape), frame: Frame) -> Area {
         };
         (0.7 * w, -h - half_height * lift)
     } else if frame.cards().is_some() && !frame.upright() {
-        // Between the cards of a column, it could belong to either.
-        (w + half_width * 0.75, 0.0)
+        // Between the cards of a column, it could belong to either. A tall card has text up to its sides.
+        let beside = w + half_width * if w > h { 0.75 } else { 1.0 };
+        let has_room = at.x + beside + half_width <= frame.width;
+        (if has_room { beside } else { -beside }, 0.0)
     } else {
         (0.0, h + half_height * 0.75)
     };
