@@ -107,7 +107,8 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
 fn sign(shown: ShownMark, x: String, gap: u64) -> Html {
     let (class, sign) = match shown.mark {
         Mark::Note => ("step", "•"),
-        Mark::Fault if shown.is_several => ("fault", "××"),
+        Mark::Fault if shown.count > 2 => ("fault", "×××"),
+        Mark::Fault if shown.count > 1 => ("fault", "××"),
         Mark::Fault => ("fault", "×"),
         Mark::Repair => ("repair", "+"),
         Mark::Choice => ("choice", "◆"),

@@ -92,13 +92,13 @@ impl Mark {
                 };
             }
             match near(place).map(|index| &mut shown[index]) {
-                Some(other) => other.is_several |= other.mark == mark,
+                Some(other) => other.count += usize::from(other.mark == mark),
                 None => shown.push(ShownMark {
                     mark,
                     at,
                     index,
                     place,
-                    is_several: false,
+                    count: 1,
                 }),
             }
         }
@@ -117,8 +117,8 @@ pub struct ShownMark {
     index: usize,
     /// Its position on the shortest slider, in milliseconds.
     pub place: u64,
-    /// Whether it also stands for later events of its kind.
-    pub is_several: bool,
+    /// The number of events of its kind that it stands for.
+    pub count: usize,
 }
 
 /// A period in which the same values can be chosen. It lasts until the next one.
@@ -370,20 +370,20 @@ mod tests {
             (Conflict, 100),
         ];
         let spaced = [
-            (Conflict, 100, 100, false),
-            (Choice, 4, 4, false),
-            (Fault, 9, 14, true),
-            (Fault, 70, 70, false),
-            (Choice, 30, 30, false),
-            (Choice, 100, 90, false),
-            (Repair, 70, 60, false),
-            (Note, 40, 40, false),
-            (Note, 41, 41, false),
+            (Conflict, 100, 100, 1),
+            (Choice, 4, 4, 1),
+            (Fault, 9, 14, 2),
+            (Fault, 70, 70, 1),
+            (Choice, 30, 30, 1),
+            (Choice, 100, 90, 1),
+            (Repair, 70, 60, 1),
+            (Note, 40, 40, 1),
+            (Note, 41, 41, 1),
         ];
         let shown = Mark::spaced(&marks.map(|(mark, at)| (mark, Millis(at))), 10);
         let shown = shown
             .iter()
-            .map(|it| (it.mark, it.at.0, it.place, it.is_several));
+            .map(|it| (it.mark, it.at.0, it.place, it.count));
         assert_eq!(Vec::from_iter(shown), spaced);
     }
 }
