@@ -172,11 +172,12 @@ fn undo_takes_back_both_switches_of_manual_delivery() {
 fn a_change_of_rules_replays_every_branch() {
     let mut user = with_two_branches();
     let old = user.run().branch().opening_command().cloned();
-    let now = user.run().cursor().time;
+    // Only the built-in protocols have switches for rules, so only they keep the moment.
+    let kept = user.run().built_in().map(|run| run.cursor().time);
     let rule = AnyMutation::named("own-value-always").unwrap();
     user.edit(ClusterAction::SetMutation(rule, true));
     assert_eq!(user.run().scenario().setup.rules(), [rule]);
-    assert_eq!(user.run().cursor().time, now);
+    assert_eq!(user.run().cursor().time, kept.unwrap_or_default());
     assert_eq!(user.run().branch().opening_command(), old.as_ref());
     let ids = Vec::from_iter(user.run().branches().iter().map(|it| it.id()));
     let a = user.run().scenario().setup.id_of("A").unwrap();

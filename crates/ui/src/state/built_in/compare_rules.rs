@@ -56,6 +56,8 @@ impl Comparing for Page {
         let consequence = if let Some(time) = before_effect {
             self.reduce_time(TimeAction::Seek(time));
             t!("The run goes back to just before that first matters.")
+        } else if self.run().branches().len() > 1 {
+            t!("The change applies to all branches.")
         } else {
             t!("The run continues from here.")
         };

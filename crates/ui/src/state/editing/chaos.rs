@@ -98,7 +98,7 @@ impl Page {
             if now.steps == end.steps {
                 inject_where(&mut self.run_to_command(), is_fault);
             }
-            self.notify(t!("Chaos injects random faults as the run plays.").into());
+            self.notify(t!("Chaos injects random faults and proposals as the run plays.").into());
         }
     }
 

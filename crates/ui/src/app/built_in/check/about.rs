@@ -32,7 +32,13 @@ pub(super) fn about(
     let acceptors = if count == 1 { "acceptor" } else { "acceptors" };
     let details = match outline {
         Ok(outline) if setup.protocol.has_ballots() => {
-            rules(outline) + &describe_bounds(outline, bounds)
+            let proposers = setup.processes.iter().filter(|it| it.roles.proposer);
+            let rival = if proposers.count() < 2 {
+                " A counterexample may add a proposer."
+            } else {
+                ""
+            };
+            rules(outline) + &describe_bounds(outline, bounds) + rival
         }
         Ok(outline) => rules(outline),
         Err(why) => format!(" {}", of_check(&why.to_string())),
