@@ -1,6 +1,6 @@
 //! Tests proposing values, including empty, very long and HTML values.
 
-use site_tests::{Page, browser_test};
+use site_tests::{Page, Pointer, browser_test};
 
 /// The length of a very long value, in characters.
 const LONG: usize = 10_000;
@@ -84,6 +84,26 @@ fn each_proposer_has_its_own_field_and_button() {
             page.has_event("Q starts ballot").await
         })
         .await;
+    });
+}
+
+#[test]
+fn the_button_on_a_proposers_bar_starts_only_that_proposer() {
+    browser_test(async |page| {
+        crate::canvas::open_sandbox(&page, (390, 844), "Let me build").await;
+        page.click_button("Add proposer").await;
+        // So many acceptors leave no room for fields on the stage.
+        for _ in 0..6 {
+            page.click_button("Add acceptor").await;
+        }
+        page.wait_for_animations().await;
+        page.tap(Pointer::Mouse, page.position_of("P").await).await;
+        page.click_button("Propose").await;
+        page.wait_until("P has begun", async |page| {
+            page.has_event("P starts ballot").await
+        })
+        .await;
+        assert!(!page.has_event("Q starts ballot").await);
     });
 }
 

@@ -19,11 +19,11 @@ use crate::app::embed::open_in_playground;
 use crate::app::log_table::TablePlace;
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::notices::notices;
+use crate::app::panels::sheet::lower_sheet;
 use crate::app::parts::PARTS;
 use crate::app::playback::clock::use_clock;
 use crate::app::rich_text::{with_label, with_space};
 use crate::app::state::{Action, CompareAction, Comparing, Dispatch, Page, SideBySide};
-use crate::app::widgets::buttons::press;
 use crate::base::i18n::full_stop;
 use crate::base::t;
 use crate::compare::{Comparison, Parting};
@@ -126,7 +126,11 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
         || (PARTS.pair.pair_title)(&props.page).is_some();
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
         let side = &side_by_side.comparison.sides[index];
-        let keep = press(dispatch, Action::Compare(CompareAction::Keep(index)));
+        let dispatch_keep = dispatch.clone();
+        let keep = move |_| {
+            dispatch_keep.dispatch(Action::Compare(CompareAction::Keep(index)));
+            lower_sheet(&dispatch_keep);
+        };
         let painter = ByAddress(animator.painters[index].clone());
         let ending = html! { <p class={classes!("ending", standing.chosen.then_some("chosen"))}>{ &standing.says }</p> };
         html! {

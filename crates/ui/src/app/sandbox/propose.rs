@@ -26,14 +26,18 @@ const ROOM_ABOVE: f64 = 80.0;
 const BUTTON_ROW: f64 = 32.0;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
-/// their only way to propose.
+/// their only way to propose. Like the button beside such a field, it starts only this process.
 pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let input = page.profile().input;
     let obstacle = page.proposal(id).err();
     let onsubmit = match obstacle {
         // Ignore the submission, because the form already shows why the value cannot be proposed.
         Some(_) => Callback::from(|event: SubmitEvent| event.prevent_default()),
-        None => submit(dispatch, id, !input.is_sequence),
+        None => submit(
+            dispatch,
+            ClusterAction::ProposeAlone(id),
+            !input.is_sequence,
+        ),
     };
     html! {
         <form class="propose" {onsubmit} aria-label={t!("Propose a value")}>
@@ -52,8 +56,8 @@ fn draft(dispatch: &Dispatch, id: ProcessId) -> Callback<InputEvent> {
     })
 }
 
-/// Returns the handler that proposes the typed text. `is_done` says that no further input is expected.
-fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitEvent> {
+/// Returns the handler that makes a `proposal` of the typed text. `is_done` says that no further input is expected.
+fn submit(dispatch: &Dispatch, proposal: ClusterAction, is_done: bool) -> Callback<SubmitEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
@@ -66,7 +70,7 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
         {
             focus_stage();
         }
-        dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
+        dispatch.dispatch(Action::Cluster(proposal.clone()));
         // On a phone, a bar that stays open for the next command would cover the cluster.
         if !is_done && closest(&event, ".popover").is_some() && window_size().0 <= ONE_COLUMN {
             focus_stage();
@@ -172,7 +176,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         props.is_selected.then_some("selected")
     );
     html! {
-        <form ref={node} {class} onsubmit={submit(dispatch, *id, !is_wrong)}>
+        <form ref={node} {class} onsubmit={submit(dispatch, ClusterAction::ProposeDraft(*id), !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={t!("Value for {name}", name = props.name)} aria-invalid={is_wrong.to_string()}
                 title={t!("Enter proposes the values of all proposers together")} placeholder={t!("Value")} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} onkeydown={leaving_keys(dispatch)} {ondragstart} />
