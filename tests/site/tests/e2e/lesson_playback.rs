@@ -267,7 +267,9 @@ fn learner_view_hides_a_vote_until_the_learner_receives_it() {
                 .await
                 .contains("voted “Hello”")
         );
-        page.click_button("See everything").await;
+        // The way back stays in sight without the process's bar.
+        let back = page.center_of(".status button").await;
+        page.tap(site_tests::Pointer::Mouse, back).await;
         page.wait_until("the full state is shown again", async |page| {
             page.eval::<bool>("return document.querySelector('.stage.known') === null")
                 .await

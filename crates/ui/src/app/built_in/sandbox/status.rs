@@ -317,29 +317,20 @@ pub fn changed_rules_banner(page: &Page) -> Html {
 /// the line says whether that process can tell that a value is chosen.
 fn process_view_line(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
-    if setup.protocol.has_log() {
-        let says = t!(
-            "You see only what {name} has done and heard.",
-            name = setup.spec(id).shown()
-        );
-        let back = button(
-            dispatch,
-            Action::View(ViewAction::SeeAs(None)),
-            t!("See everything"),
-        );
-        return html! { <div class="status" role="status"><p class="open">{ says }</p>{ back }</div> };
-    }
     let known = run.known_by(id);
     let look = Look::new(setup, &known);
     let name = look.names.process(id);
     let says = match known.chosen() {
+        _ if setup.protocol.has_log() => tp!("You see only what {name} has done and heard."),
         Some(vote) => tp!(
             "{name} knows that {value} is chosen.",
             value = look.names.value(vote.value)
         ),
         None => tp!("{name} does not know yet whether a value is chosen."),
     };
-    html! { <div class="status" role="status"><p class="open">{ look.phrase(&says) }</p></div> }
+    let back = Action::View(ViewAction::SeeAs(None));
+    let back = button(dispatch, back, t!("See everything"));
+    html! { <div class="status" role="status"><p class="open">{ look.phrase(&says) }</p>{ back }</div> }
 }
 
 /// Says that `count` voters voted, and in which ballot if the protocol has ballots.
