@@ -3,7 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 
@@ -23,13 +23,26 @@ const ASSETS = {
   'quickjs.wasm': '@jitl/quickjs-ng-wasmfile-release-sync/dist/emscripten-module.wasm',
 };
 
+const CLEANUP =
+  '--optimize-level=2 --shrink-level=2 --low-memory-unused --code-folding --merge-blocks --remove-unused-brs ' +
+  '--optimize-instructions --rse --vacuum --coalesce-locals-learning --reorder-locals';
+
+/**
+ * Runs wasm-opt on one of the site's modules, and orders its functions.
+ * @type {(name: string, options: string) => void}
+ */
+function optimize(name, options) {
+  const module = join(folder, name);
+  const tools = [join(import.meta.dirname, 'function-order.mjs'), join(MODULES, '.bin/wasm-opt')];
+  execFileSync(process.execPath, [...tools, `--output=${module}`, module, ...options.split(' ')], { stdio: 'inherit' });
+}
+
 for (const [name, source] of Object.entries(ASSETS)) copyFileSync(join(MODULES, source), join(folder, name));
 if (process.env.TRUNK_PROFILE === 'release') {
   // The engine is already optimized, but it too compresses better with similar functions together.
-  const engine = join(folder, 'quickjs.wasm');
-  const tools = [join(import.meta.dirname, 'function-order.mjs'), join(MODULES, '.bin/wasm-opt')];
-  const options = ['--quiet', '--enable-bulk-memory', '--enable-nontrapping-float-to-int'];
-  execFileSync(process.execPath, [...tools, `--output=${engine}`, engine, ...options], { stdio: 'inherit' });
+  optimize('quickjs.wasm', '--quiet --enable-bulk-memory --enable-nontrapping-float-to-int');
+  // Writing a module and reading it again exposes more to simplify, which saves the app 0.2%.
+  for (const name of globSync('playground-*_bg.wasm', { cwd: folder })) optimize(name, CLEANUP);
 }
 shortenImports();
 const tags = compileCatalogs();
