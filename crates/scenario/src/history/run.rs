@@ -387,6 +387,12 @@ impl<P: Protocol> Run<P> {
 
     /// Applies a command at the cursor. If the cursor is in the past, this opens a branch.
     pub fn apply(&mut self, command: Command) {
+        self.apply_forking_if(command, false);
+    }
+
+    /// Like [`Self::apply`], but if `forks` is set, the command opens a branch even at the end of the current one.
+    #[doc(hidden)]
+    pub fn apply_forking_if(&mut self, command: Command, forks: bool) {
         let mut events = Vec::new();
         let apply = |cluster: &mut Cluster<P>| {
             cluster.apply(command.clone(), &mut events);
@@ -401,8 +407,11 @@ impl<P: Protocol> Run<P> {
         let at = self.cursor;
         // A command given at a cut is not marked as having opened a branch. Undoing it therefore cuts the new branch,
         // instead of returning to the old one and revealing its hidden steps.
-        let inside = self.cut.is_none() && at.steps < self.branch().end.steps;
+        let inside = self.cut.is_none() && (forks || at.steps < self.branch().end.steps);
         let opened_from = inside.then(|| self.branch().id);
+        if forks {
+            self.open_branch();
+        }
         self.record(&mut events);
         let branch = self.branch_mut();
         // The branch now ends at this command, so the position at which the user last left it must not lie later.

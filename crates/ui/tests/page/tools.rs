@@ -258,14 +258,18 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
             user.edit(ClusterAction::Do(fault));
         }
         user.edit(ClusterAction::SetMutation(bug.into(), true));
-        let run = user.run().id();
+        let (run, own) = (user.run().id(), user.run().branch().id());
         user.edit(ClusterAction::FindFailure);
+        assert_eq!(user.run().branch().parent(), Some(own));
+        let linked = paxos_scenario::history::Run::from_link(&user.run().to_link()).unwrap();
+        assert_eq!(linked.branch().parent(), Some(own));
         assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));
         assert_eq!(user.run().commands_done(), 0);
         assert_eq!(
             user.page.time.instant.get(),
             user.run().cursor().time.0 as f64
         );
+        assert_eq!(user.page.feedback.notices.len(), 1);
         assert!(
             user.page.feedback.notices[0].text.contains(notice),
             "{notice}"
@@ -273,7 +277,8 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
         user.settle();
         assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
         user.undo();
-        assert_eq!(user.run().commands_done(), 0);
+        assert_eq!(user.run().branch().id(), own);
+        assert_eq!(user.run().commands().count(), 0);
     }
 }
 

@@ -29,8 +29,10 @@ pub fn crash_or_restart(process: ProcessId, is_up: bool) -> Command {
 impl Page {
     pub(in crate::state) fn reduce_cluster(&mut self, action: ClusterAction) {
         let (run, branches) = (self.run().id(), self.run().branches().len());
+        let has_own_notice = matches!(action, ClusterAction::FindFailure);
         self.change_cluster(action);
-        if self.is_sandbox() && self.run().id() == run && self.run().branches().len() > branches {
+        let has_branched = self.run().id() == run && self.run().branches().len() > branches;
+        if self.is_sandbox() && has_branched && !has_own_notice {
             self.notify(t!("Acting in the past began a new branch. The old one is kept.").into());
         }
     }

@@ -22,14 +22,17 @@ fn mark_of(run: &Run) -> (RunId, BranchId, usize) {
     (run.id(), run.branch().id(), run.commands().count())
 }
 
-/// Continues a run so that two values will be chosen. Until that is enough, the network heals, crashed processes
-/// restart, and one of the run's proposals is repeated after its end. If crashes erase state, more and more acceptors
-/// crash and restart before that proposal. Returns the run at the last of these commands.
+/// Continues a run on a new branch so that two values will be chosen. Until that is enough, the network heals, crashed
+/// processes restart, and one of the run's proposals is repeated after its end. If crashes erase state, more and more
+/// acceptors crash and restart before that proposal. Returns the run at the last of these commands.
 fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
     let will_fail = |run: &BuiltInRun| {
         let end = run.played_ahead(STORY_EVENTS);
         end.cluster().failure(Invariant::Agreement).is_some()
     };
+    let own = run.branch().id();
+    let add =
+        |run: &mut BuiltInRun, command| run.apply_forking_if(command, run.branch().id() == own);
     let (mut run, scenario) = (run.clone(), run.scenario());
     run.seek_to(run.end());
     run.run_until(scenario.script.last().map_or_default(|(at, _)| *at));
@@ -39,7 +42,7 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
         .map(|process| Command::Restart { process });
     for repair in [Command::Heal { link: None }].into_iter().chain(restarts) {
         if run.cluster().check(&repair).is_ok() {
-            run.apply(repair);
+            add(&mut run, repair);
             if will_fail(&run) {
                 return Some(run);
             }
@@ -59,7 +62,7 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
         for command in scripted.chain(run.commands().map(|(_, command)| command)) {
             if matches!(command, Command::Propose { .. }) && run.cluster().check(command).is_ok() {
                 let mut continued = run.clone();
-                continued.apply(command.clone());
+                add(&mut continued, command.clone());
                 if will_fail(&continued) {
                     return Some(continued);
                 }
@@ -67,7 +70,7 @@ fn continued_to_failure(run: &BuiltInRun) -> Option<BuiltInRun> {
         }
         let process = forgetful.find(|&id| run.cluster().check(&crash(id)).is_ok())?;
         for command in [crash(process), Command::Restart { process }] {
-            run.apply(command);
+            add(&mut run, command);
             run.run_until(Millis(run.cursor().time.0 + OUTAGE));
         }
     }
@@ -122,7 +125,7 @@ impl Page {
             return;
         };
         let given = self.run().commands().count();
-        let mut notice = String::from(t!("Steps were added to your run."));
+        let mut notice = String::from(t!("Your run continues in a new branch."));
         let added = || found.commands().skip(given).map(|(_, command)| command);
         let count = added()
             .filter(|command| matches!(command, Command::Crash { .. }))
