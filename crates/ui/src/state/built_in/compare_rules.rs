@@ -56,15 +56,15 @@ impl Comparing for Page {
         let consequence = if let Some(time) = before_effect {
             self.reduce_time(TimeAction::Seek(time));
             t!("The run goes back to just before that first matters.")
-        } else if self.run().branches().len() > 1 {
-            t!("The change applies to all branches.")
         } else {
             t!("The run continues from here.")
         };
         if was_playing {
             self.reduce_time(TimeAction::Play);
         }
-        self.notify_of_new_run(why, consequence.into());
+        let has_branches = self.run().branches().len() > 1;
+        let scope = has_branches.then(|| t!("The change applies to all branches."));
+        self.notify_of_new_run(&[&why, scope.unwrap_or_default(), consequence]);
     }
 
     /// Compares the run with and without this rule.

@@ -1,6 +1,5 @@
 //! Opens a run that the model checker has found.
 
-use crate::base::i18n::sentences;
 use crate::base::t;
 use crate::history::RunId;
 use crate::scenario::Scenario;
@@ -48,10 +47,7 @@ impl Page {
         self.set_tab(None);
         let failure = self.forecast().failure();
         self.reduce_time(failure.map_or(TimeAction::Play, TimeAction::RunTo));
-        self.notify(sentences([
-            why.into(),
-            t!("Undo brings back the old run.").into(),
-        ]));
+        self.notify_of_new_run(&[why, t!("Undo brings back the old run.")]);
     }
 
     /// Records that the shown run is a counterexample to the run with this number, if there is one.

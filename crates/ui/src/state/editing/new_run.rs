@@ -91,18 +91,24 @@ impl Page {
         change: Option<Change>,
         keep: bool,
     ) -> bool {
-        self.begin_replaying(scenario, change, keep, None)
+        let why = change.as_ref().map(|change| change.why.clone());
+        let is_saved = self.begin_replaying(scenario, why, keep, None);
+        if is_saved && let Some(change) = change {
+            self.notify_of_change(change);
+        }
+        is_saved
     }
 
-    /// Like [`Self::begin_keeping_if`], but the new run replays each branch of the run `replayed`.
+    /// Like [`Self::begin_keeping_if`], but shows no notice, and the new run replays each branch of the run `replayed`.
     fn begin_replaying(
         &mut self,
         mut scenario: Scenario,
-        change: Option<Change>,
+        why: Option<String>,
         keep: bool,
         replayed: Option<&Run>,
     ) -> bool {
-        if change.is_some() {
+        let is_change = why.is_some();
+        if is_change {
             scenario.forget_story();
             Self::mark_changed(&mut scenario);
             scenario.summary = String::new();
@@ -111,38 +117,37 @@ impl Page {
                     .commands()
                     .all(|(_, command)| command.message().is_none());
         }
-        let why = change.as_ref().map(|change| change.why.clone());
         let left = self.run().id();
         // Notes that the user has not written may be untrue of the new run, so they stay with the old run.
         let own_notes = self.own_narration();
-        let leaves_notes = change.is_some() && own_notes != self.narration();
+        let leaves_notes = is_change && own_notes != self.narration();
         let is_saved = self.begin_run(scenario, why, keep || leaves_notes, replayed);
-        if change.is_none() {
+        if !is_change {
             self.switch_drafts(left);
         }
         if leaves_notes && self.run().id() != left {
             self.set_narration(own_notes);
         }
-        if let Some(Change { why, because, .. }) =
-            change.filter(|_| is_saved && self.embed.is_none())
-        {
-            let consequence = match because {
-                Some(reason) => t!("{reason}, so this is a new run."),
-                None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
-                None => t!("The run starts over.").into(),
-            };
-            self.notify_of_new_run(why, consequence);
-        }
         is_saved
     }
 
-    /// Shows the one notice about a new run: what has changed, and what follows from it.
-    pub(in crate::state) fn notify_of_new_run(&mut self, why: String, consequence: String) {
-        // Screen readers announce the notice, so clear the live region, which would repeat it.
-        self.feedback.live_region = "".into();
-        self.feedback.notices.clear();
+    fn notify_of_change(&mut self, Change { why, because }: Change) {
+        let consequence = match because {
+            Some(reason) => t!("{reason}, so this is a new run."),
+            None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
+            None => t!("The run starts over.").into(),
+        };
         let back = t!("Undo brings back the old run.");
-        self.notify(sentences([why, consequence, back.into()]));
+        self.notify_of_new_run(&[&why, &consequence, back]);
+    }
+
+    /// Shows the one notice about a new run: what has changed, and what follows from it.
+    pub(in crate::state) fn notify_of_new_run(&mut self, notice: &[&str]) {
+        if self.embed.is_none() {
+            // Screen readers announce the notice, so clear the live region, which would repeat it.
+            self.feedback.live_region = "".into();
+            self.notify(sentences(notice.iter().map(|&it| it.into())));
+        }
     }
 
     /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
@@ -276,13 +281,9 @@ impl Page {
         self.repeated()
     }
 
-    /// Starts a [scenario to repeat](Self::scenario_to_repeat) with other rules or settings.
-    fn begin_repeated(
-        &mut self,
-        mut scenario: Scenario,
-        why: String,
-        because: Option<&'static str>,
-    ) {
+    /// Starts a [scenario to repeat](Self::scenario_to_repeat) with other rules or settings, and returns whether the old
+    /// run stays in the session.
+    fn begin_repeated(&mut self, mut scenario: Scenario, why: String) -> bool {
         let old = self.replays_branches().then(|| self.run().clone());
         if old.is_none() {
             // Removing the late processes that never join may renumber the others, so it comes after every change that
@@ -290,7 +291,15 @@ impl Page {
             scenario.settle_unscripted(&|_| false);
         }
         let keep = old.is_some() || !self.run().is_fresh();
-        self.begin_replaying(scenario, Some(Change { why, because }), keep, old.as_ref());
+        self.begin_replaying(scenario, Some(why), keep, old.as_ref())
+    }
+
+    /// Repeats the run with another setting, which cannot change within a run for the reason `because`.
+    fn begin_with_fixed(&mut self, scenario: Scenario, why: String, because: &'static str) {
+        if self.begin_repeated(scenario, why.clone()) {
+            let because = Some(because);
+            self.notify_of_change(Change { why, because });
+        }
     }
 
     /// Repeats the run with a broken rule or a safe variant switched on or off.
@@ -305,10 +314,12 @@ impl Page {
         let (old, now) = (self.run().id(), self.run().cluster().now());
         // Manual deliveries are not repeated, so such a run cannot get back to where it was.
         let is_timed = !self.scenario().setup.network.hand;
-        self.begin_repeated(scenario, why.clone(), None);
+        let is_saved = self.begin_repeated(scenario, why.clone());
         let is_own = self.is_sandbox() && self.embed.is_none();
         if is_own && is_timed && now > Millis(0) && self.run().id() != old {
             self.return_with_rule(mutation, now, why);
+        } else if is_saved {
+            self.notify_of_change(Change { why, because: None });
         }
     }
 
@@ -346,11 +357,8 @@ impl Page {
 
     fn begin_with_settings(&mut self, scenario: Scenario) {
         let why = t!("The settings have changed.").into();
-        self.begin_repeated(
-            scenario,
-            why,
-            Some(t!("settings" @ "They are fixed within a run")),
-        );
+        let because = t!("settings" @ "They are fixed within a run");
+        self.begin_with_fixed(scenario, why, because);
     }
 
     pub(in crate::state) fn set_quorums(
@@ -369,7 +377,7 @@ impl Page {
             add_sentence(&mut why, t!("Membership changes are now off."));
             scenario.set_extensions(extensions);
         }
-        self.begin_repeated(scenario, why, Some(t!("Quorums are fixed within a run")));
+        self.begin_with_fixed(scenario, why, t!("Quorums are fixed within a run"));
     }
 
     /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
