@@ -26,7 +26,7 @@ use crate::view::scene::Timer;
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
-use crate::view::traffic::{Label, choose_all};
+use crate::view::traffic::{Label, MARKER_RADIUS, choose_all, make_way};
 
 /// A message on the stage. Its node is the child of `Painter::layer` with the same index.
 #[derive(Clone, Debug, PartialEq)]
@@ -250,11 +250,17 @@ impl Painter {
                 Some((_, label)) => Some(label.area.at),
                 None => position(flight, child, false),
             };
-            let Some(at) = at else { return };
+            let Some(mut at) = at else { return };
+            for (owner, label) in &shown {
+                if *owner != index && label.group == flight.trajectory.group() {
+                    at = make_way(at, label.area);
+                }
+            }
             child.put(at);
-            // A moving marker passes behind labels and other processes, so it hides from those that its node would be
-            // painted over.
-            let marker = Area { at, w: 7.0, h: 7.0 };
+            // A moving marker passes behind the labels of other broadcasts and behind other processes, so it hides from
+            // those that its node would be painted over.
+            let (w, h) = (MARKER_RADIUS, MARKER_RADIUS);
+            let marker = Area { at, w, h };
             let covers = |(owner, label): &(usize, Label)| {
                 *owner < index && marker.covers(&label.area) > 0.0
             };

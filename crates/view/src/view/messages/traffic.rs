@@ -2,6 +2,7 @@
 //! without text.
 
 use crate::view::area::Area;
+use crate::view::geometry::{Point, within};
 
 /// The distance in pixels from other labels at which a label may appear. It is larger than `CLEARANCE_TO_STAY`, so that
 /// two labels that move side by side do not flicker.
@@ -12,6 +13,12 @@ const CLEARANCE_TO_STAY: f64 = 4.0;
 const WIDTH_STEP: f64 = 20.0;
 /// With more messages than this, one label stands for all copies of a broadcast.
 const MAX_WITH_REPEATS: usize = 20;
+
+/// The radius of a marker, in pixels.
+#[doc(hidden)]
+pub const MARKER_RADIUS: f64 = 7.0;
+/// The distance in pixels over which a marker that has made way for a label returns to its path.
+const RETURN: f64 = 12.0;
 
 /// The label of a message at its current position.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -47,6 +54,16 @@ pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     show(labels, taken, size, stages, |label| {
         (label.area.w / WIDTH_STEP) as u32
     });
+}
+
+/// Moves a marker above or below a label that would hide it. Markers keep their order, so that they can be counted.
+#[doc(hidden)]
+pub fn make_way(marker: Point, label: Area) -> Point {
+    let (aside, down) = (marker.x - label.at.x, marker.y - label.at.y);
+    let share = (label.w + MARKER_RADIUS + RETURN - aside.abs()) / RETURN;
+    let least = within(share, 0.0, 1.0) * (label.h + MARKER_RADIUS) + down.abs() / 2.0;
+    let y = label.at.y + down.abs().max(least).copysign(down);
+    Point { y, ..marker }
 }
 
 /// One pass over the labels. A label is *in the clear* if it hides no other message.
@@ -121,7 +138,6 @@ fn show(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::geometry::Point;
 
     /// Returns which labels are shown. Each is given by its group, its x coordinate and half its width.
     fn shown(messages: &[(usize, f64, f64)]) -> Vec<bool> {
@@ -147,6 +163,21 @@ mod tests {
             shown(&[100.0, 120.0, 300.0, 500.0].map(copy)),
             [false, false, true, true]
         );
+    }
+
+    #[test]
+    fn markers_make_way_for_a_label_and_keep_their_order() {
+        let at = Point { x: 0.0, y: 0.0 };
+        let label = Area {
+            at,
+            w: 50.0,
+            h: 13.0,
+        };
+        let moved = |x, y| make_way(Point { x, y }, label).y;
+        let column = [-40.0, -8.0, 0.0, 8.0, 40.0].map(|y| moved(30.0, y));
+        assert_eq!(column, [-40.0, -24.0, 20.0, 24.0, 40.0]);
+        let row = [57.0, 63.0, 69.0].map(|x| moved(x, 0.0));
+        assert_eq!(row, [20.0, 10.0, 0.0]);
     }
 
     #[test]
