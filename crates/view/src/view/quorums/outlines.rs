@@ -154,7 +154,7 @@ pub(crate) fn ring(figure: (Point, Shape), gap: f64) -> String {
 pub(crate) fn label(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String {
     let value = match quorum.value {
         Some(value) if quorum.chosen => names.value_text(value),
-        _ => return progress_text(names, quorum, frame),
+        _ => return progress_text(names, quorum),
     };
     if quorum.ballot.is_none() {
         return t!("{value} is chosen");
@@ -308,7 +308,7 @@ fn is_stuck(names: &Names, quorum: &PartialQuorum) -> bool {
 }
 
 /// Returns the label of a quorum that has not chosen a value, such as "1.P awaits 1 vote".
-fn progress_text(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String {
+fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
     // Without ballots, the value identifies the quorum.
     let ballot = match quorum.value.filter(|_| quorum.ballot.is_none()) {
         Some(value) => names.value_text(value),
@@ -318,10 +318,11 @@ fn progress_text(names: &Names, quorum: &PartialQuorum, frame: Frame) -> String 
     match (quorum.kind, quorum.missing()) {
         (QuorumKind::Promise, 0) => t!("{ballot}: quorum of promises"),
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
-        // On a phone, a longer label would reach to other processes.
-        (QuorumKind::Promise, _) if frame.compact() => t!("{ballot}: {have} of {need} promises"),
-        // The table counts the promises that were sent, so say which ones count here.
-        (QuorumKind::Promise, _) => t!("{ballot}: {have} of {need} promises arrived"),
+        // The label stands beside the acceptors, so it names the proposer whose count it gives.
+        (QuorumKind::Promise, _) => t!(
+            "{name} has {have} of {need} promises",
+            name = names.name(quorum.ballot.proposer)
+        ),
         (QuorumKind::Vote, _) if is_stuck(names, quorum) => t!("{ballot} cannot win"),
         (QuorumKind::Vote, count) => {
             t!("{ballot} awaits {count} vote" | "{ballot} awaits {count} votes")
