@@ -68,19 +68,13 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
 
 /// Returns where unmoved processes are shown: up to nine acceptors evenly spaced in a column, which bends if there are
 /// many, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors move
-/// toward the empty side.
+/// toward the empty side. Servers that propose among themselves stand in a ring instead.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
-    let mut places = tidy(processes);
-    let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
-    let count = processes.iter().filter(is_acceptor).count();
-    if count <= MAX_IN_COLUMN && are_servers(processes.iter().map(|spec| spec.roles)) {
-        let lowest = places.iter().fold(0.0, |lowest, place| place.y.max(lowest));
-        let middle = (places[0].y + lowest) / 2.0;
-        for place in &mut places {
-            place.x += (place.x - PLANE_WIDTH / 2.0) * (RING_STRETCH - 1.0);
-            place.y += PLANE_HEIGHT / 2.0 - middle;
-        }
+    if are_servers(processes.iter().map(|spec| spec.roles)) {
+        return among_servers(processes);
     }
+    let mut places = tidy(processes);
+    let count = processes.iter().filter(|spec| spec.roles.acceptor).count();
     // If all processes are acceptors or clients, or there are too many acceptors, keep the stored default layout.
     let is_server_or_client = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
     if processes.iter().all(is_server_or_client) || count > MAX_IN_COLUMN {
@@ -118,6 +112,24 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     places
 }
 
+/// Returns a ring in which every process has a seat, whatever its roles.
+fn among_servers(processes: &[ProcessSpec]) -> Vec<Place> {
+    let mut seated = processes.to_vec();
+    for spec in &mut seated {
+        spec.roles.acceptor = true;
+    }
+    let mut places = tidy(&seated);
+    if places.len() <= MAX_IN_COLUMN {
+        let lowest = places.iter().fold(0.0, |lowest, place| place.y.max(lowest));
+        let middle = (places[0].y + lowest) / 2.0;
+        for place in &mut places {
+            place.x += (place.x - PLANE_WIDTH / 2.0) * (RING_STRETCH - 1.0);
+            place.y += PLANE_HEIGHT / 2.0 - middle;
+        }
+    }
+    places
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -130,6 +142,19 @@ mod tests {
             let across = || in_bow(processes).into_iter().map(|place| place.x);
             let span = across().fold(0.0, f64::max) - across().fold(f64::MAX, f64::min);
             assert!(span > 0.7 * PLANE_WIDTH, "{processes:?}: {span}");
+        }
+    }
+
+    #[test]
+    fn any_process_that_joins_servers_takes_a_seat_in_their_ring() {
+        let mut processes = built_in("hello").unwrap().setup.processes;
+        for spec in &mut processes {
+            (spec.roles.proposer, spec.roles.acceptor) = (true, true);
+        }
+        let ring = in_bow(&processes);
+        for roles in [Roles::PROPOSER, Roles::ACCEPTOR, Roles::LEARNER] {
+            processes[4].roles = roles;
+            assert_eq!(in_bow(&processes), ring, "{roles:?}");
         }
     }
 

@@ -294,9 +294,19 @@ pub fn is_upright((width, height): (f64, f64)) -> bool {
     width < MIN_ROW_WIDTH && height > width * UPRIGHT
 }
 
-/// Returns whether all processes are acceptors that propose among themselves. They stand in a ring.
-pub(crate) fn are_servers(mut roles: impl Iterator<Item = Roles> + Clone) -> bool {
-    roles.clone().all(|roles| roles.acceptor) && roles.any(|roles| roles.proposer)
+/// Returns whether the processes stand in a ring, because acceptors propose among themselves: either there are only
+/// acceptors, or most processes have both roles.
+pub(crate) fn are_servers(roles: impl Iterator<Item = Roles>) -> bool {
+    let (mut all, mut acceptors, mut servers) = (0, 0, 0);
+    for roles in roles {
+        if roles.client {
+            return false;
+        }
+        all += 1;
+        acceptors += usize::from(roles.acceptor);
+        servers += usize::from(roles.acceptor && roles.proposer);
+    }
+    servers > 0 && (acceptors == all || 2 * servers > all)
 }
 
 /// The margins of a stage in pixels: top, right, bottom, left.
