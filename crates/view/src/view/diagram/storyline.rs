@@ -25,8 +25,20 @@ const STEP: f64 = 14.0;
 /// The width up to which a label may take more than half of its scale, in pixels.
 const SHORT: f64 = 80.0;
 
-fn is_fault(sign: Sign) -> bool {
-    matches!(sign, Sign::Crash | Sign::Restart)
+/// Returns whether a mark is drawn however crowded its place is: a fault, a repair, or a run's one decision.
+fn is_essential<P: Described>(mark: Mark, fact: &Fact<P>) -> bool {
+    matches!(mark.sign, Sign::Crash | Sign::Restart) || is_decision(fact)
+}
+
+fn is_decision<P: Described>(fact: &Fact<P>) -> bool {
+    matches!(
+        fact,
+        Fact::Chosen {
+            slot: None,
+            before: None,
+            ..
+        }
+    )
 }
 
 /// The extents of the labels in each row.
@@ -56,30 +68,30 @@ impl Rows {
 
 impl<'a, P: Described> Strip<'a, P> {
     /// Draws the turning points on the first lane, each with its label above or below it. Where they are crowded,
-    /// violations get their room before faults do, and faults before choices.
+    /// violations and the decision get their room before faults do, and faults before a log's choices.
     pub fn storyline(&self) -> Element {
         let mut previous = f64::MIN;
         let spread = |&(mark, fact): &(Mark, &'a Fact<P>)| {
             let x = self.scale.x(mark.at as f64);
-            if !is_fault(mark.sign) {
+            if !is_essential(mark, fact) {
                 return (mark, fact, x);
             }
-            // Faults often come together, so each steps a little aside from the one before it.
+            // These often come together, so each steps a little aside from the one before it.
             previous = within(previous + STEP, x, x + 2.0 * STEP);
             (mark, fact, previous)
         };
         let mut marks = Vec::from_iter(self.marks.iter().map(spread));
         marks.sort_by_cached_key(|(mark, fact, _)| match mark.sign {
-            _ if is_rival(fact) => 0_u64,
+            _ if is_rival(fact) || is_decision(fact) => 0_u64,
             Sign::Violated => 1,
             Sign::Crash | Sign::Restart => 2,
             Sign::Chosen | Sign::Learned => 3,
         });
         let (scale, mut rows, mut taken) = (self.scale, Rows::default(), Vec::new());
         let draw = |(mark, fact, x): (Mark, &Fact<P>, f64)| {
-            // A mark would cover a more important one in its place. Faults have stepped aside instead.
+            // A mark would cover a more important one in its place. Essential ones have stepped aside instead.
             let is_taken = taken.iter().any(|other: &f64| (other - x).abs() < WIDTH);
-            if is_taken && !is_fault(mark.sign) {
+            if is_taken && !is_essential(mark, fact) {
                 return None;
             }
             let (class, full) = self.turning_point(fact)?;
