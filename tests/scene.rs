@@ -338,6 +338,21 @@ fn a_new_value_redraws_only_what_it_changes() {
 }
 
 #[test]
+fn a_value_is_shortened_anew_when_a_similar_one_is_proposed() {
+    let mut run = run_until("duel", 0);
+    let (layout, _) = laid_out(&run, (900.0, 500.0));
+    let mut stage = Stage::default();
+    for (name, value) in [("P", "set leader=node-17"), ("Q", "set leader=node-42")] {
+        let (process, value) = (run.scenario().setup.id_of(name).unwrap(), value.into());
+        run.apply(Command::Propose { process, value });
+        let mut moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+        moment.key_ballot = run.key_ballot();
+        let cached = stage.scene(&moment, layout.placement(&[]), Focus::default());
+        assert_eq!(cached.items, scene(&run, (900.0, 500.0)).items, "{name}");
+    }
+}
+
+#[test]
 fn messages_fly_under_the_captions_of_processes_without_cards() {
     let (layout, scene) = laid_out(&run_until("duel", 960), (390.0, 240.0));
     assert!(layout.frame.cards().is_none());

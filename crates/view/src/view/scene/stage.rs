@@ -234,10 +234,15 @@ impl<P: Described> Stage<P> {
         } else {
             moment.cluster.values()
         };
-        // Adding a value changes no existing drawing, so the cache stays valid.
+        // Adding a value changes no existing drawing, unless it begins like another. Both are then shortened otherwise.
         match &mut self.shared {
             Some((known, texts)) if *known == frame && values.starts_with(texts) => {
-                texts.extend_from_slice(&values[texts.len()..]);
+                for new in &values[texts.len()..] {
+                    if texts.iter().any(|old| begin_alike(old, new)) {
+                        self.processes.clear();
+                    }
+                    texts.push(new.clone());
+                }
             }
             _ => {
                 *self = Self::default();
@@ -320,6 +325,12 @@ impl<P: Described> Stage<P> {
         });
         Some(drawing.clone())
     }
+}
+
+/// Returns whether two values have the same beginning, so that they may look the same when they are cut off.
+fn begin_alike(one: &str, other: &str) -> bool {
+    const SHORTEST: usize = 3;
+    one.chars().take(SHORTEST).eq(other.chars().take(SHORTEST))
 }
 
 fn options<P: Described>(
