@@ -34,7 +34,7 @@ impl fmt::Display for CannotTell {
             Self::OtherProtocol => t!("Cannot tell: the answer covers only single-decree Paxos."),
             Self::Incomplete => t!("Cannot tell: the cluster needs a proposer and an acceptor."),
             Self::ChangedRules => t!("Cannot tell: the answer needs the unchanged rules of Paxos."),
-            Self::DisjointQuorums => t!("Cannot tell: two quorums can have no acceptor in common."),
+            Self::DisjointQuorums => t!("Cannot tell: two quorums might not overlap."),
             Self::LostState => t!("Cannot tell: an acceptor has lost a promise or a vote."),
             Self::Loopback => t!(
                 "Cannot tell: the answer depends on delaying a process’s message to itself, which this run cannot do."

@@ -11,8 +11,9 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::{BranchId, RunId};
+use crate::scenario::About;
 use crate::scenario::text::Compiled;
-use crate::simulation::Millis;
+use crate::simulation::{Millis, Phrase};
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 
@@ -206,6 +207,16 @@ pub struct Feedback {
     pub live_region: Rc<str>,
     /// Whether the status line says what the last step did, because the user has taken that single step.
     pub(super) describes_step: bool,
+    /// What went wrong in that step, if it causes two values to be chosen later.
+    pub blame: Option<Rc<Blame>>,
+}
+
+/// The mistake of one step.
+pub struct Blame {
+    /// What went wrong.
+    pub sentence: Phrase,
+    /// The processes that the sentence names, and the messages that they have just sent.
+    pub about: Vec<About>,
 }
 
 /// The reader's latest switch between the stage and the table.

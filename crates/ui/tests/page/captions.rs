@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use paxos_scenario::history::Run;
-use paxos_scenario::scenario::{IDS, LIVE, Scenario, built_in, reading};
+use paxos_scenario::scenario::{About, IDS, LIVE, Scenario, built_in, reading};
 use paxos_sim::nemesis::Nemesis;
-use paxos_sim::protocol::{AnyMutation, Invariant};
+use paxos_sim::protocol::{AnyMutation, Invariant, Kind};
 use paxos_sim::simulation::{Command, Millis, Names, Selector};
 use paxos_ui::state::{Action, ClusterAction, Mode, TimeAction};
 use paxos_view::view::conflict::conflict;
@@ -164,7 +164,19 @@ fn playback_stops_when_a_second_value_is_chosen() {
     };
     user.act(Action::Time(TimeAction::SeekEvent(cause.event)));
     assert!(caption(&user).ends_with("anyway."), "{}", caption(&user));
+    let (run, mut lit) = (user.run().clone(), Vec::new());
+    for envelope in run.cluster().under_way() {
+        if user
+            .page
+            .spotlight(&run)
+            .contains(&About::Message(envelope.id))
+        {
+            lit.push(envelope.message.kind());
+        }
+    }
+    assert_eq!(lit, [Kind::Accept; 3]);
     user.play();
+    assert_eq!(user.page.spotlight(&run), []);
     assert_eq!(user.time(), failure.at.0);
     user.play();
     assert!(user.time() > failure.at.0);

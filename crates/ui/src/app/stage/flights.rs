@@ -64,8 +64,11 @@ pub fn on_page(
     } else {
         MAX_LABELS_IN_CROWD
     };
-    let dress = |trajectory: flights::Flight<Style>| {
+    let dress = |mut trajectory: flights::Flight<Style>| {
         let id = trajectory.envelope.id;
+        let dim = !about.is_empty() && !about.contains(&About::Message(id));
+        // Another message's label would distract from the ones that a mistake has just sent.
+        trajectory.labelled &= !dim || page.feedback.blame.is_none();
         let envelope = envelopes.find(|its| its.id == id);
         let has_label = !crowded || trajectory.labelled && labels_left > 0;
         labels_left -= usize::from(crowded && has_label);
@@ -83,7 +86,7 @@ pub fn on_page(
             says: envelope
                 .filter(|_| is_offered)
                 .map(|it| describe(&moment.names, it, &trajectory.label)),
-            dim: !about.is_empty() && !about.contains(&About::Message(id)),
+            dim,
             trajectory,
         }
     };

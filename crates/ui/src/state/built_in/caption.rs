@@ -3,10 +3,11 @@
 use std::cell::Cell;
 
 use crate::history::{LineId, Run};
-use crate::scenario::reading;
+use crate::scenario::{About, reading};
 use crate::simulation::{Millis, Names, Phrase};
+use crate::state::features::Blame;
 use crate::state::{Lessons, Page, ReadingPause};
-use crate::view::conflict::conflict;
+use crate::view::conflict::{Cause, conflict};
 use crate::view::turning_points::TurningPoint;
 
 /// Above this playback speed, the user wants to get ahead rather than to read.
@@ -45,6 +46,9 @@ pub struct Caption {
 }
 
 impl Page {
+    /// The most characters of a value in a caption, which has a fixed height.
+    pub const MAX_CAPTION_VALUE_CHARS: usize = 24;
+
     /// Returns the sentence about the running experiment, the user's single step, or else the latest turning point.
     pub fn caption(&self, run: &Run, names: &Names) -> Option<Caption> {
         let plain = |sentence, is_step| Caption {
@@ -57,10 +61,10 @@ impl Page {
         let step = self.step_sentence();
         let is_step = step.is_some();
         if let Some(step) = step {
-            if let Some(cause) = self.blame_for_step(run, names) {
+            if let Some(blame) = &self.feedback.blame {
                 return Some(Caption {
                     is_violation: true,
-                    ..plain(cause, true)
+                    ..plain(blame.sentence.clone(), true)
                 });
             }
             if point.is_none_or(|point| point.event < run.last_step()) {
@@ -79,13 +83,27 @@ impl Page {
     }
 
     /// Says what went wrong in the latest step, if that causes two values to be chosen later in the recorded run.
-    fn blame_for_step(&self, run: &Run, names: &Names) -> Option<Phrase> {
-        let failure = self.forecast().failure()?;
+    pub(super) fn blame_for_step(&self) -> Option<Blame> {
+        if !self.explains_play() || !self.describes_step() {
+            return None;
+        }
+        let (failure, run) = (self.forecast().failure()?, &*self.run());
         let mut later = run.clone();
         later.seek(failure);
-        let cause = conflict(&later, &names.knowing(later.cluster().values()))?.cause?;
-        let step = run.last_step()..run.events().len();
-        step.contains(&cause.event).then_some(cause.sentence)
+        let setup = &run.scenario().setup;
+        let names = Names::new(setup, later.cluster()).shortened(Self::MAX_CAPTION_VALUE_CHARS);
+        let Cause { event, sentence } = conflict(&later, &names)?.cause?;
+        if !(run.last_step()..run.events().len()).contains(&event) {
+            return None;
+        }
+        let is_named = |id| sentence.0.contains(&names.process(id));
+        let mut about = Vec::from_iter(setup.ids().filter(|&id| is_named(id)).map(About::Process));
+        for envelope in run.cluster().under_way() {
+            if envelope.sent == run.cluster().now() && is_named(envelope.from) {
+                about.push(About::Message(envelope.id));
+            }
+        }
+        Some(Blame { sentence, about })
     }
 
     /// Returns how long the caption needs, and when the next turning point replaces it.

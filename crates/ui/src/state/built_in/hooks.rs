@@ -41,7 +41,12 @@ impl Build for Page {
     const HAS_NAMES_IN_WORDS: bool = false;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        self.reduce_now(action)
+        let mut page = self.reduce_now(action);
+        let blame = page.blame_for_step().map(Rc::new);
+        if blame.is_some() || page.feedback.blame.is_some() {
+            Rc::make_mut(&mut page).feedback.blame = blame;
+        }
+        page
     }
 
     fn title(&self) -> String {

@@ -84,13 +84,16 @@ impl Page {
         self.screen != Screen::Build || self.embed.is_some() || self.teaching.presents
     }
 
-    /// Returns the items to highlight while everything else is dimmed: the subject of the current note, or the
-    /// differences from the other side of a comparison.
+    /// Returns the items to highlight while everything else is dimmed: the subject of the current note or of a
+    /// step's mistake, or the differences from the other side of a comparison.
     pub fn spotlight<'r>(&'r self, run: &'r Run) -> &'r [About] {
         if let Some(differing) = &self.comparing.differing {
             return differing;
         }
-        self.subject_of_caption(run)
+        match &self.feedback.blame {
+            Some(blame) => &blame.about,
+            None => self.subject_of_caption(run),
+        }
     }
 
     /// Returns the items that the shown note or question is about.

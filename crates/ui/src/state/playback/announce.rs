@@ -29,9 +29,14 @@ pub(in crate::state) struct Moment {
 }
 
 impl Page {
-    /// Returns a sentence about the single step that the user has just taken. Manual delivery has its own.
+    /// Returns whether the user has just taken a single step. Manual delivery has its own sentence for that.
+    pub(in crate::state) fn describes_step(&self) -> bool {
+        self.feedback.describes_step && !self.time.mode.is_playing() && !self.is_manual()
+    }
+
+    /// Returns a sentence about the single step that the user has just taken.
     pub fn step_sentence(&self) -> Option<Phrase> {
-        if !self.feedback.describes_step || self.time.mode.is_playing() || self.is_manual() {
+        if !self.describes_step() {
             return None;
         }
         let run = &*self.run();

@@ -233,7 +233,7 @@ impl Page {
         page.time.instant = instant.clone();
         (page.stage.view, page.stage.seen_as) = (View::default(), None);
         (page.notes.shown, page.notes.next_stop) = (None, None);
-        page.feedback.notices.clear();
+        page.feedback = Default::default();
         page.comparing.shown = None;
         page
     }

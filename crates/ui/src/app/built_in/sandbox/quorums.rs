@@ -85,14 +85,14 @@ fn disjoint_quorums(quorums: &Quorums, setup: &Setup) -> Option<String> {
     // With ballots, phase 1 quorums must intersect phase 2 quorums. Without them, any two quorums of votes must
     // intersect, as majorities do.
     if !setup.protocol.has_ballots() {
-        let flaw = t!("✗ Two quorums can have no acceptor in common, so two values can be chosen.");
+        let flaw = t!("✗ Two quorums might not overlap, so two values can be chosen.");
         return (2 * quorums.phase2() <= quorums.acceptors().len()).then(|| flaw.into());
     }
     let list = |set: ProcessSet| Vec::from_iter(set.iter().map(|id| setup.spec(id).shown()));
     let (promisers, voters) = quorums.apart()?;
     let (promisers, voters) = (list(promisers).join(", "), list(voters).join(", "));
     Some(t!(
-        "✗ Two quorums can have no acceptor in common, so a proposer can miss a chosen value: {promisers} can promise after {voters} voted."
+        "✗ Two quorums might not overlap, so a proposer can miss a chosen value: {promisers} can promise after {voters} voted."
     ))
 }
 

@@ -21,9 +21,7 @@ use crate::app::widgets::buttons::{button, press};
 
 /// The maximum number of characters of a value that the status line shows.
 const MAX_VALUE_CHARS: usize = 60;
-/// The same for the sandbox, whose caption has a fixed height.
-const MAX_CAPTION_VALUE_CHARS: usize = 24;
-/// The same for the row below that caption, which it shares with a button on a phone.
+/// The same for the row below the sandbox's caption, which it shares with a button on a phone.
 const MAX_OUTCOME_VALUE_CHARS: usize = 14;
 /// The width of the longest caption that fits in two lines on a phone, in Latin letters.
 const MAX_LARGE_COLUMNS: usize = 80;
@@ -100,7 +98,7 @@ fn violation_sign(cluster: &Cluster) -> Option<Html> {
 /// Draws the sandbox's caption, and below it one row with the outcome so far and the suggested actions.
 fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
-    let look = Look::new(setup, cluster).shortened(MAX_CAPTION_VALUE_CHARS);
+    let look = Look::new(setup, cluster).shortened(Page::MAX_CAPTION_VALUE_CHARS);
     if !page.time.mode.is_playing()
         && let Some(card) = conflict_card(page, run, &look, dispatch)
     {
@@ -297,7 +295,8 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote) -> Html {
     }
 }
 
-/// Draws the banner that lists the broken rules and the safe variants in use, if any.
+/// Draws the banner that lists the broken rules and the safe variants in use, if any. The sandbox also warns of
+/// unsafe quorums there.
 pub fn changed_rules_banner(page: &Page) -> Html {
     let setup = &page.scenario().setup;
     let list = |class: &'static str, are_variants: bool| {
@@ -309,6 +308,8 @@ pub fn changed_rules_banner(page: &Page) -> Html {
     html! {
         if !setup.rules().is_empty() {
             <p class="rules-off">{ list("wrong", false) }{ list("fine", true) }</p>
+        } else if page.explains_play() && !page.run().cluster().quorums().intersect() {
+            <p class="rules-off"><span class="wrong">{ t!("Two quorums might not overlap.") }</span></p>
         }
     }
 }
@@ -317,16 +318,16 @@ pub fn changed_rules_banner(page: &Page) -> Html {
 /// the line says whether that process can tell that a value is chosen.
 fn process_view_line(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
-    let known = run.known_by(id);
-    let look = Look::new(setup, &known);
+    let known = (!setup.protocol.has_log()).then(|| run.known_by(id));
+    let look = Look::new(setup, known.as_ref().unwrap_or(run.cluster()));
     let name = look.names.process(id);
-    let says = match known.chosen() {
-        _ if setup.protocol.has_log() => tp!("You see only what {name} has done and heard."),
-        Some(vote) => tp!(
+    let says = match known.as_ref().map(|known| known.chosen()) {
+        None => tp!("You see only what {name} has done and heard."),
+        Some(Some(vote)) => tp!(
             "{name} knows that {value} is chosen.",
             value = look.names.value(vote.value)
         ),
-        None => tp!("{name} does not know yet whether a value is chosen."),
+        Some(None) => tp!("{name} does not know yet whether a value is chosen."),
     };
     let back = Action::View(ViewAction::SeeAs(None));
     let back = button(dispatch, back, t!("See everything"));
