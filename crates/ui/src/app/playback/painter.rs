@@ -26,7 +26,7 @@ use crate::view::scene::Timer;
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
-use crate::view::traffic::{Label, MARKER_RADIUS, choose_all, make_way};
+use crate::view::traffic::{Label, choose_all, make_way};
 
 /// A message on the stage. Its node is the child of `Painter::layer` with the same index.
 #[derive(Clone, Debug, PartialEq)]
@@ -251,22 +251,16 @@ impl Painter {
                 None => position(flight, child, false),
             };
             let Some(mut at) = at else { return };
-            for (owner, label) in &shown {
-                if *owner != index && label.group == flight.trajectory.group() {
-                    at = make_way(at, label.area);
-                }
+            let is_moving_marker = !still && label.is_none();
+            let areas = || shown.iter().map(|(_, label)| label.area);
+            if is_moving_marker {
+                at = areas().fold(at, make_way);
             }
             child.put(at);
-            // A moving marker passes behind the labels of other broadcasts and behind other processes, so it hides from
-            // those that its node would be painted over.
-            let (w, h) = (MARKER_RADIUS, MARKER_RADIUS);
-            let marker = Area { at, w, h };
-            let covers = |(owner, label): &(usize, Label)| {
-                *owner < index && marker.covers(&label.area) > 0.0
-            };
-            let is_behind = !still
-                && label.is_none()
-                && (shown.iter().any(covers) || surroundings.hides(at, flight));
+            // Between two labels, a marker may find no room. It then hides, as it does behind a process that it passes.
+            let center = Area { at, w: 1.0, h: 1.0 };
+            let is_behind = is_moving_marker
+                && (areas().any(|it| center.covers(&it) > 0.0) || surroundings.hides(at, flight));
             child.behind.set(&child.node, is_behind);
         });
     }

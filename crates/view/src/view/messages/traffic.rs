@@ -15,8 +15,7 @@ const WIDTH_STEP: f64 = 20.0;
 const MAX_WITH_REPEATS: usize = 20;
 
 /// The radius of a marker, in pixels.
-#[doc(hidden)]
-pub const MARKER_RADIUS: f64 = 7.0;
+const MARKER_RADIUS: f64 = 7.0;
 /// The distance in pixels over which a marker that has made way for a label returns to its path.
 const RETURN: f64 = 12.0;
 
