@@ -118,6 +118,23 @@ fn chaos_does_not_begin_by_repairing_the_users_crash() {
 }
 
 #[test]
+fn chaos_cuts_only_links_that_carry_messages() {
+    let mut user = User::open("");
+    user.open_scenario("duel");
+    user.edit(ClusterAction::SetChaos(true));
+    user.act(Action::Time(TimeAction::RunTo(Millis(100_000))));
+    let (run, mut cuts) = (user.run(), 0);
+    for (_, command) in run.commands() {
+        if let Command::Cut { link } = command {
+            let [from, to] = [link.from, link.to].map(|id| run.cluster().roles(id));
+            assert_ne!(from.acceptor, to.acceptor, "{link:?}");
+            cuts += 1;
+        }
+    }
+    assert!(cuts > 3, "{cuts}");
+}
+
+#[test]
 fn chaos_keeps_a_cluster_busy_after_its_only_proposer_has_crashed() {
     let mut user = User::open("");
     user.open_scenario("hello");

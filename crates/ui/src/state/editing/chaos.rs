@@ -38,8 +38,13 @@ pub(in crate::state) fn inject(run: &mut Run, at: Millis) {
 fn inject_where(run: &mut Run, is_wanted: fn(&Command) -> bool) {
     let seed = run.scenario().setup.seed;
     let mut drawn = (0..MAX_DRAWS).map_while(|draw| run.cluster().fault(seed ^ draw));
+    let roles = |id| run.cluster().roles(id);
+    let has_effect = |fault: &Command| match fault {
+        Command::Cut { link } => Page::may_talk(roles(link.from), roles(link.to)),
+        _ => true,
+    };
     if !run.is_waiting()
-        && let Some(fault) = drawn.find(is_wanted)
+        && let Some(fault) = drawn.find(|fault| is_wanted(fault) && has_effect(fault))
     {
         run.apply(fault);
     }
