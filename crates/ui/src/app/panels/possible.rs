@@ -11,7 +11,6 @@ use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::IconButton;
 use crate::base::t;
-use crate::simulation::shorten;
 
 /// The most values that get a button.
 const MAX_LISTED: usize = 8;
@@ -35,8 +34,11 @@ pub fn possible(page: &Page, dispatch: &Dispatch) -> Html {
             let names = names.shortened(MAX_CHARS);
             let values = possible.values(cluster).into_iter().take(MAX_LISTED);
             let offer = |value| {
-                let text = cluster.text(value);
-                offer(dispatch, text.clone(), shorten(text, MAX_CHARS))
+                offer(
+                    dispatch,
+                    cluster.text(value).clone(),
+                    names.value_text(value),
+                )
             };
             let is_cut_off = |from| cluster.processes().any(|(to, _)| cluster.is_cut(from, to));
             let has_fault = cluster.obstacle().is_some()

@@ -559,13 +559,19 @@ impl Writer {
     }
 
     /// Shortens a text to fit. If the text already has an ellipsis, its end is kept, because the end distinguishes it
-    /// from similar values.
+    /// from similar values. So does the end of a text like `node-2`.
     fn fitting(&self, text: &str, room: f64) -> String {
         let end = text.split_once('…').map_or("", |(_, end)| end);
         let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));
         let mut texts = [text.to_owned()].into_iter().chain(ends);
         let found = texts.find(|it| bold_width(it, self.font_size) <= room);
-        found.unwrap_or_else(|| fitting(text, self.font_size, room))
+        let is_name = text.ends_with(char::is_alphanumeric)
+            && text.contains(|it: char| it.is_numeric() || it.is_ascii_punctuation());
+        match found {
+            Some(found) => found,
+            None if is_name => self.name(text, self.font_size, room),
+            None => fitting(text, self.font_size, room),
+        }
     }
 
     /// Shortens a process's name to fit.
