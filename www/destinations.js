@@ -118,10 +118,11 @@ function figureForPost(say, warn, view) {
     warn(note ? t('Before you publish: {note}.', { note }) : '');
     return text;
   };
-  const preview = async (/** @type {string} */ width, scrolls = true) => {
+  /** @type {(width: string, top: Element | null) => Promise<string>} Shows the preview, and scrolls to `top`. */
+  const preview = async (width, top) => {
     if (!stage.firstChild) await showPreview(stage, await figure());
     stage.style.width = width;
-    if (scrolls) stage.scrollIntoView({ block: 'nearest' });
+    top?.scrollIntoView();
     return '';
   };
   const saveFigure = button(t('Download figure'), say, async () => {
@@ -139,20 +140,16 @@ function figureForPost(say, warn, view) {
     show(text.slice(text.indexOf('<div')));
     return copyFrom(field, t('Copied. Paste it into your post on a line of its own.'));
   });
-  const previews = WIDTHS.map(([name, width]) => button(t(name), say, () => preview(width)));
+  const previews = WIDTHS.map(([name, width]) => button(t(name), say, () => preview(width, stage)));
+  const purpose = t('One small HTML file with captions and controls. It needs no server.');
+  const actions = row(t('Figure'), purpose, saveFigure, copy, ...previews);
   // The user has not asked for this preview, so its failure is not reported. Each button reports the cause if it persists.
   if (shown().narrated || view !== 'cluster')
-    preview(WIDTHS[0][1], document.querySelector('.narration') !== null).catch(() => {});
-  const purpose = t('One small HTML file with captions and controls. It needs no server.');
+    preview(WIDTHS[0][1], document.querySelector('.narration') && actions).catch(() => {});
   const advice = t(
     'On WordPress, paste it into a Custom HTML block. For Medium, Substack, a README or another site without scripts, save a picture instead.',
   );
-  return [
-    row(t('Figure'), purpose, saveFigure, copy, ...previews),
-    field,
-    make('p', { class: 'nothing' }, advice),
-    stage,
-  ];
+  return [actions, field, make('p', { class: 'nothing' }, advice), stage];
 }
 
 /** @param {Say} say */
