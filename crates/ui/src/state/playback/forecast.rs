@@ -287,9 +287,12 @@ fn bands(run: &Run) -> Vec<Band> {
     let names = paxos_sim::simulation::Names::new(&run.scenario().setup, run.cluster());
     let names = run.foreseeing(names).shortened(MAX_BAND_CHARS);
     let label = |answer: Possible| {
-        let values = answer.label(&names);
+        let mut values = answer.label(&names);
         let (sentence, class) = match answer {
-            Possible::Chosen(_) => (values.clone(), "decided"),
+            Possible::Chosen(vote) => {
+                let value = names.value_text(vote.value);
+                (std::mem::replace(&mut values, value), "decided")
+            }
             Possible::Only(_) => (t!("{values} can be chosen"), "narrowed"),
             Possible::Any(_) => (t!("{values} can be chosen"), ""),
         };

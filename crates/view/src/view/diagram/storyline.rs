@@ -78,7 +78,8 @@ impl<'a, P: Described> Strip<'a, P> {
             }
             // These often come together, so each steps a little aside from the one before it.
             previous = within(previous + STEP, x, x + 2.0 * STEP);
-            (mark, fact, previous)
+            // The point where two runs diverge is drawn at the end of a scale.
+            (mark, fact, previous.min(self.scale.right - STEP))
         };
         let mut marks = Vec::from_iter(self.marks.iter().map(spread));
         marks.sort_by_cached_key(|(mark, fact, _)| match mark.sign {

@@ -314,13 +314,12 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
         Some(value) => names.value_text(value),
         None => names.ballot_text(quorum.ballot),
     };
-    let (have, need) = (quorum.have, quorum.need);
     match (quorum.kind, quorum.missing()) {
         (QuorumKind::Promise, 0) => t!("{ballot}: quorum of promises"),
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
-        // The label stands beside the acceptors, so it names the proposer whose count it gives.
-        (QuorumKind::Promise, _) => t!(
-            "{name} has {have} of {need} promises",
+        // The label stands beside the acceptors, so it names the proposer that waits.
+        (QuorumKind::Promise, count) => t!(
+            "{name} awaits {count} promise" | "{name} awaits {count} promises",
             name = names.name(quorum.ballot.proposer)
         ),
         (QuorumKind::Vote, _) if is_stuck(names, quorum) => t!("{ballot} cannot win"),
