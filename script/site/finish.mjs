@@ -25,7 +25,7 @@ const ASSETS = {
 
 const CLEANUP =
   '--optimize-level=2 --shrink-level=2 --low-memory-unused --code-folding --merge-blocks --remove-unused-brs ' +
-  '--optimize-instructions --rse --vacuum --coalesce-locals-learning --reorder-locals';
+  '--optimize-instructions --rse --vacuum --coalesce-locals-learning --reorder-locals --dealign';
 
 /**
  * Runs wasm-opt on one of the site's modules, and orders its functions.
@@ -41,8 +41,8 @@ for (const [name, source] of Object.entries(ASSETS)) copyFileSync(join(MODULES, 
 if (process.env.TRUNK_PROFILE === 'release') {
   // The engine is already optimized, but it too compresses better with similar functions together.
   optimize('quickjs.wasm', '--quiet --enable-bulk-memory --enable-nontrapping-float-to-int');
-  // Writing a module and reading it again exposes more to simplify, which saves the app 0.2%.
-  for (const name of globSync('playground-*_bg.wasm', { cwd: folder })) optimize(name, CLEANUP);
+  // Writing a module and reading it again exposes more to simplify, which saves about 0.2%.
+  for (const name of globSync('playground{-*,_embed}_bg.wasm', { cwd: folder })) optimize(name, CLEANUP);
 }
 shortenImports();
 const tags = compileCatalogs();

@@ -9,12 +9,12 @@ import { appendFileSync, readFileSync } from 'node:fs';
 
 import { Reader, encodeName, leb128, sectionOf, withSize } from './wasm.mjs';
 
-/** The length of the *grams*, the sequences of bytes by which functions are compared. */
-const GRAM = 6;
+/** The lengths of the *grams*, the sequences of bytes by which functions are compared. A long match counts twice. */
+const GRAM_LENGTHS = [5, 8];
 /** A gram that is in more functions than this says nothing about their similarity. */
-const MAX_HOLDERS = 300;
+const MAX_HOLDERS = 1_000;
 /** The next function is the one most similar to this many bytes before it. */
-const WINDOW = 24_000;
+const WINDOW = 28_000;
 /** Added to each function's size, so that a tiny one is not placed for a single shared gram. */
 const OVERHEAD = 200;
 const CODE_SECTION = 10;
@@ -25,10 +25,12 @@ function bodiesOf(module) {
   return Array.from({ length: reader.number() }, () => reader.sized());
 }
 
-/** @type {(body: Buffer) => number[]} */
+/** @type {(body: Buffer) => string[]} */
 function gramsOf(body) {
-  const count = Math.max(0, body.length - GRAM + 1);
-  return [...new Set(Array.from({ length: count }, (_, at) => body.readUIntLE(at, GRAM)))];
+  const text = body.toString('latin1');
+  const ofLength = (/** @type {number} */ length) =>
+    Array.from({ length: text.length - length + 1 }, (_, at) => text.slice(at, at + length));
+  return [...new Set(GRAM_LENGTHS.flatMap(ofLength))];
 }
 
 /**
@@ -37,7 +39,7 @@ function gramsOf(body) {
  */
 function placesOf(bodies) {
   const grams = bodies.map(gramsOf);
-  /** @type {Map<number, { holders: number[], inWindow: number }>} */
+  /** @type {Map<string, { holders: number[], inWindow: number }>} */
   const uses = new Map();
   for (const [index, own] of grams.entries()) {
     for (const gram of own) {
