@@ -10,7 +10,7 @@ use crate::protocol::AnyMutation;
 use crate::scenario::{About, built_in};
 use crate::simulation::Millis;
 
-use crate::state::{Comparing, Editing, Mode, Page, TimeAction, shown_branch};
+use crate::state::{Comparing, Editing, Page, TimeAction, shown_branch};
 
 impl Comparing for Page {
     fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
@@ -46,25 +46,21 @@ impl Comparing for Page {
     }
 
     fn return_with_rule(&mut self, rule: AnyMutation, now: Millis, why: String) {
-        let was_playing = self.time.mode == Mode::Playing;
         self.reduce_time(TimeAction::RunTo(now));
         let compared = Comparison::of_any_rule(&self.run(), rule).ok();
         let before_effect = compared.and_then(|both| {
             let at = both.parting.as_ref()?.at;
             (at <= now).then(|| both.moment_before(at))
         });
-        let consequence = if let Some(time) = before_effect {
-            self.reduce_time(TimeAction::Seek(time));
-            t!("The run goes back to just before that first matters.")
-        } else {
-            t!("The run continues from here.")
-        };
-        if was_playing {
-            self.reduce_time(TimeAction::Play);
+        let mut notice = vec![why.as_str()];
+        if self.run().branches().len() > 1 {
+            notice.push(t!("The change applies to all branches."));
         }
-        let has_branches = self.run().branches().len() > 1;
-        let scope = has_branches.then(|| t!("The change applies to all branches."));
-        self.notify_of_new_run(&[&why, scope.unwrap_or_default(), consequence]);
+        if let Some(time) = before_effect {
+            self.reduce_time(TimeAction::Seek(time));
+            notice.push(t!("The run goes back to just before that first matters."));
+        }
+        self.notify_of_new_run(&notice);
     }
 
     /// Compares the run with and without this rule.

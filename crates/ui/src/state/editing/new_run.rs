@@ -21,7 +21,7 @@ use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use crate::state::runs::history::OPEN;
 use crate::state::runs::undo_step::{Replaced, SavedState};
-use crate::state::{Comparing, Editing, Lessons, Mode, Page, Runs, Timing};
+use crate::state::{Comparing, Editing, Lessons, Mode, Page, Runs, TimeAction, Timing};
 
 /// The description of a change that needs a new run.
 pub(in crate::state) struct Change {
@@ -314,12 +314,16 @@ impl Page {
         let (old, now) = (self.run().id(), self.run().cluster().now());
         // Manual deliveries are not repeated, so such a run cannot get back to where it was.
         let is_timed = !self.scenario().setup.network.hand;
+        let was_playing = self.time.mode == Mode::Playing;
         let is_saved = self.begin_repeated(scenario, why.clone());
         let is_own = self.is_sandbox() && self.embed.is_none();
         if is_own && is_timed && now > Millis(0) && self.run().id() != old {
             self.return_with_rule(mutation, now, why);
         } else if is_saved {
             self.notify_of_change(Change { why, because: None });
+        }
+        if is_own && is_timed && was_playing {
+            self.reduce_time(TimeAction::Play);
         }
     }
 

@@ -39,7 +39,8 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         .map(|rule| Action::Cluster(ClusterAction::SetMutation(rule, false)))
         .collect();
     let count = fixes.len();
-    fixes.push(Action::Time(TimeAction::Play));
+    // Play comes first, because it would dismiss the notice of the change.
+    fixes.insert(0, Action::Time(TimeAction::Play));
     let fix = match count {
         // The bugs are part of a challenge's rules.
         _ if page.challenge.is_some() => None,
