@@ -283,6 +283,29 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
 }
 
 #[test]
+fn a_run_keeps_playing_when_a_bug_is_switched() {
+    let mut user = duel();
+    user.act(Action::Time(TimeAction::Play));
+    user.wait(2_000);
+    user.edit(ClusterAction::SetMutation(Mutation::Amnesia.into(), true));
+    assert_eq!(user.page.time.mode, Mode::Playing);
+    assert_eq!(user.page.feedback.notices.len(), 1);
+}
+
+#[test]
+fn undo_skips_a_counterexample_that_the_user_has_come_back_from() {
+    let mut user = duel();
+    let (own, edit) = (user.run().id(), user.page.undoable());
+    let found = paxos_scenario::scenario::built_in("amnesia").unwrap();
+    user.act(Action::Open(OpenAction::Counterexample(found.into())));
+    assert_ne!(user.run().id(), own);
+    user.act(Action::History(paxos_ui::state::HistoryAction::ShowRun(
+        own,
+    )));
+    assert_eq!((user.run().id(), user.page.undoable()), (own, edit));
+}
+
+#[test]
 fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
     let mut user = duel();
     user.play();

@@ -29,8 +29,8 @@ use crate::simulation::{Cluster, Command, Envelope, Fact, MessageId, Process, Se
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
-    Action, ClusterAction, Dispatch, Mode, Page, Rests, StageItem, Tool, ViewAction,
-    crash_or_restart, front_frame,
+    Action, ClusterAction, Dispatch, Mode, Page, Rests, Runs, StageItem, Tool, ViewAction,
+    crash_or_restart, front_frame, has_tools,
 };
 use crate::app::browser::dom::{closest, prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -332,7 +332,7 @@ fn anchor(
 /// Returns the CSS classes for the page's tool and modes.
 fn looks(page: &Page, run: &Run) -> Classes {
     let is_at_failure = !page.time.mode.is_playing()
-        && page.explains_play()
+        && (page.explains_play() || has_tools() && page.checked_run().is_some())
         && page.forecast().failure() == Some(run.cluster().now());
     classes!(
         tool_class(page),

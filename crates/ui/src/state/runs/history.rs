@@ -17,7 +17,7 @@ use crate::history::{Run, RunId, Session};
 use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 
 use crate::state::runs::undo_step::{Renaming, Replaced, SavedState, UndoStep, pop_last_possible};
-use crate::state::{Build, Editing, HistoryAction, Page};
+use crate::state::{Build, Editing, HistoryAction, Page, Runs};
 
 /// The undo label for opening another run. A switch of runs with this label also switches to the new run's drafts, so
 /// it is translated only where it is shown.
@@ -69,7 +69,13 @@ impl Page {
             }
             HistoryAction::ShowRun(run) => {
                 self.dialog = None;
+                let (left, is_back) = (self.run().id(), self.checked_run() == Some(run));
                 self.switch_run(OPEN, |session| session.show(run));
+                // Looking at a counterexample and coming back is not an edit.
+                if is_back {
+                    let is_own = |step: &UndoStep| step.shown != left && step.target.run() != left;
+                    self.history.undo_stack.retain(is_own);
+                }
             }
             HistoryAction::Replay(run) => self.replay(run),
         }
