@@ -58,7 +58,8 @@ pub fn NextActions(props: &PainterProps) -> Html {
         } else {
             t!("nothing left to deliver")
         };
-        html! { <li key={format!("free {}", slot.first.0)} aria-hidden="true"><span><b>{ &slot.title }</b></span><small>{ state }</small></li> }
+        let onclick = is_folded.then(|| toggle(&is_unfolded));
+        html! { <li key={format!("free {}", slot.first.0)} class={is_folded.then_some("folded")} aria-hidden="true" {onclick}><span><b>{ &slot.title }</b></span><small>{ state }</small></li> }
     };
     arrange(&mut slots.borrow_mut(), &listed, &rows);
     let listed = Vec::from_iter(slots.borrow().iter().map(row));

@@ -7,7 +7,7 @@ use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, button_unless, press};
-use crate::base::{ProcessId, t, tp};
+use crate::base::{ProcessId, shorten_name, t, tp};
 use crate::history::Run;
 use crate::simulation::{Cluster, Command, Millis, Selector, Setup};
 use crate::view::area::Area;
@@ -136,7 +136,12 @@ fn label_text(
     command: &Command,
 ) -> String {
     let is_manual = cluster.is_in_hand();
-    let mut action = look.names.doing(command);
+    // The cluster does not know a planned value yet, so it cannot tell similar ones apart. Their ends usually differ.
+    let mut brief = command.clone();
+    if let Command::Propose { value, .. } = &mut brief {
+        *value = shorten_name(value, frame.shown()).into();
+    }
+    let mut action = look.names.doing(&brief);
     if !is_manual && is_repaired_later(cluster, at, command) {
         action = tp!("{action} for a while");
     }

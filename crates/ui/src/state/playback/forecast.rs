@@ -24,7 +24,7 @@ use crate::view::table::Tone;
 
 /// The forecast simulates at most this many steps ahead.
 const MAX_STEPS_AHEAD: usize = 5_000;
-/// A run with more events than this is not scanned for marks. Only its notes and the user's own faults get one.
+/// A run with more events than this is not scanned for marks. Only its notes, faults and repairs get one.
 const MAX_SCANNED_EVENTS: usize = 20_000;
 /// The maximum number of marks of one kind. A reader could not tell more apart, so only the last ones are shown.
 const MAX_MARKS: usize = 40;
@@ -234,8 +234,13 @@ impl Forecast {
             .map(|(_, timed_note)| (Mark::Note, timed_note.time))
             .collect();
         if is_endless || ahead.recorded().len() > MAX_SCANNED_EVENTS {
-            let faults = run.commands().filter(|(_, command)| is_fault(command));
-            marks.extend(faults.map(|(at, _)| (Mark::Fault, at.time)));
+            for (at, command) in run.commands() {
+                if is_fault(command) {
+                    marks.push((Mark::Fault, at.time));
+                } else if matches!(command, Command::Heal { .. } | Command::Restart { .. }) {
+                    marks.push((Mark::Repair, at.time));
+                }
+            }
         } else {
             let events = ahead.recorded();
             marks.extend(

@@ -48,9 +48,13 @@ impl Described for Any {
             if roles == Roles::LEARNER && single::is_learner_stuck(moment, id) {
                 node.activity = single::stuck_activity(names, process);
             }
-            // Hide the progress bar when the process is seen from another's point of view, which cannot know how many
-            // replies it has counted.
-            node.meter.take_if(|_| moment.is_remote(id));
+            // Another process cannot know how many replies this one has counted, or that a field is empty.
+            if moment.is_remote(id) {
+                node.meter = None;
+                for field in node.fields.iter_mut().filter(|it| it.texts.is_empty()) {
+                    field.texts.push(phrase!["?"]);
+                }
+            }
             node
         })
     }

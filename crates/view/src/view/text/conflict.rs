@@ -265,7 +265,7 @@ impl<'a> Inquiry<'a> {
             )));
         }
         Some(end.blame(tp!(
-            "The quorums do not overlap: {me} heard only from {acceptors}, but {voters} chose {value}.",
+            "{me} heard only from {acceptors}, which misses the quorum for {value}: {voters}.",
             voters = names.list(self.voters),
             value = names.value(self.chosen.value)
         )))
