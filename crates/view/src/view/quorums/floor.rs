@@ -154,7 +154,7 @@ impl<'a> Floor<'a> {
             let proposer = self.partial_quorums[tag.quorum].ballot.proposer;
             let &(proposer, _) = self.figures.get(usize::from(proposer.0))?;
             let fan = Fan::new(tag.area, members, proposer, &taken, frame)?;
-            taken.push(fan.label);
+            taken.push(fan.strip(frame));
             Some(fan)
         };
         tags.iter().map(fan).collect()

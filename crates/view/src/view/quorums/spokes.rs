@@ -44,7 +44,7 @@ impl Fan {
             (dx.signum(), 0.0)
         };
         let (start, end) = (quorum.at, proposer);
-        let at = Way { start, end }.at(0.5);
+        let at = Way { start, end }.at(0.45);
         let toward = Point { x, y };
         let mut taken = Vec::from_iter(taken.iter().map(|area| area.grown(MARGIN)));
         let room = across.max(down);
@@ -62,6 +62,15 @@ impl Fan {
             taken.pop();
         }
         None
+    }
+
+    /// Returns the strip through the label, along the spokes. Another label there would seem to own them.
+    pub(super) fn strip(&self, frame: Frame) -> Area {
+        Area {
+            w: self.label.w + self.toward.x.abs() * frame.width,
+            h: self.label.h + self.toward.y.abs() * frame.height,
+            ..self.label
+        }
     }
 
     /// Returns the SVG path data of the spokes, each a curve that ends in a dot. At a member, those of `all` fans end
