@@ -517,7 +517,7 @@ fn tab_visits_added_processes_with_those_of_their_role() {
 }
 
 #[test]
-fn on_a_phone_a_bug_lowers_the_sheet_and_says_where_the_old_run_is() {
+fn on_a_phone_a_bug_leaves_the_sheet_open_and_says_where_the_old_run_is() {
     browser_test(async |page| {
         open_sandbox(&page, (390, 750), "Let me build").await;
         page.step().await;
@@ -525,8 +525,8 @@ fn on_a_phone_a_bug_lowers_the_sheet_and_says_where_the_old_run_is() {
         page.wait_for_animations().await;
         let switch = page.center_of(".featured input").await;
         page.tap(Pointer::Mouse, switch).await;
-        let is_lowered = "document.querySelector('.sheet').hidden && document.querySelector('.notice')?.textContent.includes('Undo brings back the old run')";
-        wait_for_js(&page, "the stage shows the notice", is_lowered).await;
+        let is_told = "!document.querySelector('.sheet').hidden && document.querySelector('.notice')?.textContent.includes('Undo brings back the old run')";
+        wait_for_js(&page, "the notice is shown", is_told).await;
         let is_clear = "(([notice, button]) => notice.bottom <= button.top || button.bottom <= notice.top)(['.notice', '.moves button'].map(it => document.querySelector(it).getBoundingClientRect()))";
         wait_for_js(&page, "the next step is in view", is_clear).await;
     });

@@ -322,7 +322,7 @@ impl Page {
         } else if is_saved {
             self.notify_of_change(Change { why, because: None });
         }
-        if is_own && is_timed && was_playing {
+        if is_own && was_playing {
             self.reduce_time(TimeAction::Play);
         }
     }

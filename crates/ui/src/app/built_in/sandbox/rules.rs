@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
-use crate::app::panels::sheet::lower_sheet;
 use crate::app::rich_text::with_space;
 use crate::app::state::{
     Action, ClusterAction, CompareAction, Dispatch, Page, Suggestion, TimeAction,
@@ -174,7 +173,6 @@ fn switch(setup: &Setup, dispatch: &Dispatch, rule: AnyMutation, label: &'static
         // After a click, the new run comes next: Space should play it, and not switch the rule back.
         if closest(&event, "input:focus-visible").is_none() {
             focus_stage();
-            lower_sheet(&dispatch);
         }
         dispatch.dispatch(Action::Cluster(ClusterAction::SetMutation(rule, !is_on)));
     });
