@@ -4,8 +4,8 @@
 //! It also covers first-vote-wins (`naive`), a simpler protocol without ballots.
 
 use crate::base::{
-    Ballot, Phrase, ProcessId, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten, t,
-    tp,
+    Ballot, Phrase, ProcessId, ProcessSet, Quorums, Roles, Token, Value, Vote, phrase, shorten,
+    shorten_name, t, tp,
 };
 use crate::protocol::single::{Phase, Proposer};
 use crate::protocol::{Any, Tally};
@@ -124,11 +124,21 @@ fn activity(names: &Names, process: &Process) -> Vec<Phrase> {
     texts
 }
 
-/// Returns the texts for a ballot: the full one, and ones with only the first letters of a long proposer name.
+/// Returns the texts for a ballot: the full one, and ones with only the first letters of a long proposer name, or
+/// with its last letters if another proposer's name begins the same way.
 pub fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
     let brief = |letters| {
-        let abbreviate = |name: &str| name.chars().take(letters).collect();
+        let start = String::from_iter(name.chars().take(letters));
+        let mut all = names.setup().processes.iter();
+        let is_shared =
+            all.any(|it| it.roles.proposer && it.name != name && it.name.starts_with(&start));
+        let abbreviate = |name: &str| {
+            if is_shared {
+                return shorten_name(name, letters.max(2));
+            }
+            start.clone()
+        };
         phrase![Token::Ballot(
             ballot,
             names.ballot_with(ballot, &abbreviate)
@@ -280,4 +290,28 @@ fn learned(process: &Process) -> Option<Vote> {
 fn latest_tally(process: &Process) -> Option<&Tally> {
     let tallies = process.node.learner()?.tallies();
     tallies.iter().max_by_key(|tally| tally.vote.ballot)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::built_in;
+
+    #[test]
+    fn brief_ballots_tell_proposers_with_similar_names_apart() {
+        let mut scenario = built_in("late-proposer").unwrap();
+        for (old, new) in [("P", "node-1"), ("Q", "node-2")] {
+            let id = scenario.setup.id_of(old).unwrap();
+            scenario.setup.processes[usize::from(id.0)].name = new.into();
+        }
+        let cluster = scenario.play(|_, _| {}).unwrap();
+        let names = Names::new(&scenario.setup, &cluster);
+        for tally in cluster.votes_cast() {
+            let ballot = tally.vote.ballot;
+            let last = names.name(ballot.proposer).chars().last().unwrap();
+            for text in ballot_texts(&names, ballot) {
+                assert!(text.to_string().ends_with(last), "{text}");
+            }
+        }
+    }
 }
