@@ -205,7 +205,7 @@ fn symptoms(rule: AnyMutation) -> &'static [&'static str] {
         "one-vote-ballot-for-all" => &["had not cast", "without reporting"],
         "prepare-lowers-promise" => &["lowered its promise", "replaced its vote"],
         "no-phase-1" => &["without waiting"],
-        _ if matches!(rule, AnyMutation::Extension(_)) => &["misses the quorum"],
+        _ if matches!(rule, AnyMutation::Extension(_)) => &["heard only from"],
         _ => &["anyway"],
     }
 }
@@ -221,7 +221,7 @@ fn every_conflict_in_the_library_has_its_cause() {
         println!("{id}: {cause}");
         let expected = match scenario.setup.rules()[..] {
             [rule] => symptoms(rule),
-            _ => &["misses the quorum", "crashed and forgot"],
+            _ => &["heard only from", "crashed and forgot"],
         };
         let is_expected = expected.iter().any(|words| cause.contains(words));
         assert!(is_expected, "{id}: {cause}");

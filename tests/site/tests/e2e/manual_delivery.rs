@@ -131,7 +131,7 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
         };
         page.drag(Pointer::Mouse, at, away).await;
         page.wait_until("the message is dropped", async |page| {
-            page.has_event("you dropped it").await
+            page.has_event("it was dropped on purpose").await
         })
         .await;
     });
@@ -174,7 +174,7 @@ fn keys_deliver_and_drop_messages_without_losing_the_focus() {
         .await;
         page.press_key(key::DELETE).await;
         page.wait_until("a message is dropped", async |page| {
-            time(page).await == 4 && page.has_event("you dropped it").await
+            time(page).await == 4 && page.has_event("it was dropped on purpose").await
         })
         .await;
         let inside = "return !!document.activeElement.closest('.acts')";

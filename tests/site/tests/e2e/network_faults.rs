@@ -35,7 +35,7 @@ fn clicked_message_can_be_dropped() {
             page.messages().await.len() == 2
         })
         .await;
-        assert!(page.has_event("you dropped it").await);
+        assert!(page.has_event("it was dropped on purpose").await);
     });
 }
 

@@ -149,6 +149,10 @@ impl Page {
     /// Returns the index of the first event of the user's latest gesture, which may have taken several steps.
     pub fn gesture_start(&self) -> usize {
         let run = &*self.run();
+        // A picked future is one step of Undo, but too long for one summary.
+        if self.future_caption(run).is_some() {
+            return run.last_step();
+        }
         let group = self.history.started_together.iter().rfind(|(id, steps)| {
             *id == run.id() && steps.end == run.cursor().steps && !steps.is_empty()
         });

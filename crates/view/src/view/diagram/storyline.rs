@@ -83,7 +83,8 @@ impl<'a, P: Described> Strip<'a, P> {
         };
         let mut marks = Vec::from_iter(self.marks.iter().map(spread));
         marks.sort_by_cached_key(|(mark, fact, _)| match mark.sign {
-            _ if is_rival(fact) || is_decision(fact) => 0_u64,
+            _ if is_rival(fact) => 0_u64,
+            _ if is_decision(fact) => 1,
             Sign::Violated => 1,
             Sign::Crash | Sign::Restart => 2,
             Sign::Chosen | Sign::Learned => 3,
@@ -122,7 +123,7 @@ impl<'a, P: Described> Strip<'a, P> {
                 Some(("wrong", t!("{name} crashes", name = name(process))))
             }
             Fact::Restarted { process, .. } => {
-                Some(("healed", t!("{name} restarts", name = name(process))))
+                Some(("restart", t!("{name} restarts", name = name(process))))
             }
             Fact::Violated { .. } => Some(("wrong", self.brief_outcome(fact)?)),
             _ => self.outcome(fact),

@@ -265,7 +265,7 @@ impl<'a> Inquiry<'a> {
             )));
         }
         Some(end.blame(tp!(
-            "{me} heard only from {acceptors}, which misses the quorum for {value}: {voters}.",
+            "{me} heard only from {acceptors}, so {voters} could choose {value} unnoticed.",
             voters = names.list(self.voters),
             value = names.value(self.chosen.value)
         )))

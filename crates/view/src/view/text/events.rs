@@ -19,8 +19,8 @@ pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     }
 }
 
-/// Returns the text of an event's row. A message that the user dropped gets its own wording, to tell it apart from one
-/// that the script dropped.
+/// Returns the text of an event's row. A message that the user or chaos dropped gets its own wording, to tell it apart
+/// from one that the script dropped.
 pub fn sentence<P: Described + 'static>(
     names: &Names<P>,
     run: &Run<P>,
@@ -31,7 +31,7 @@ pub fn sentence<P: Described + 'static>(
             envelope,
             why: LossReason::ByHand,
         } if user_dropped(run, event, envelope.id) => tp!(
-            "{message} is lost: you dropped it",
+            "{message} is lost: it was dropped on purpose",
             message = names.travels(envelope)
         ),
         Fact::Step { process, step } => P::step_row(run.cluster(), step).map_or_else(
@@ -92,7 +92,10 @@ mod tests {
         let says: Vec<String> = lost
             .map(|event| sentence(&names, &run, event).to_string())
             .collect();
-        assert!(says[0].ends_with(" is lost: you dropped it"), "{says:?}");
+        assert!(
+            says[0].ends_with(" is lost: it was dropped on purpose"),
+            "{says:?}"
+        );
         let others = &says[1..];
         assert!(
             others.iter().any(|says| says.ends_with(" is dropped")),
