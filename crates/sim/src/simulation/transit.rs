@@ -3,7 +3,7 @@
 //! A *held* message is paused in the network until a command releases or delivers it. An [`Nth`] names a message by its
 //! kind, sender, receiver and count.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use litemap::LiteMap;
@@ -41,41 +41,45 @@ pub(super) struct Transit<M> {
 /// An index that finds a message by id or by [`Nth`] without a scan. Most runs never select a message, and need none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Index {
-    moving: BTreeMap<MessageId, Due>,
-    by_nth: BTreeSet<(Nth, MessageId)>,
+    /// When each message is due, under its id alone and under its [`Nth`] and id.
+    due: BTreeMap<(Option<Nth>, MessageId), Due>,
 }
 
 impl Index {
     fn add(&mut self, envelope: &Envelope<impl HasKind>, order: u64) {
-        if !envelope.held {
-            self.moving.insert(envelope.id, (envelope.arrives, order));
+        for key in index_keys(envelope) {
+            self.due.insert(key, (envelope.arrives, order));
         }
-        self.by_nth.insert(index_key(envelope));
     }
 
     fn remove(&mut self, envelope: &Envelope<impl HasKind>) {
-        self.moving.remove(&envelope.id);
-        self.by_nth.remove(&index_key(envelope));
+        for key in index_keys(envelope) {
+            self.due.remove(&key);
+        }
+    }
+
+    /// Returns when a message that is not held is due.
+    fn due(&self, id: MessageId) -> Option<&Due> {
+        self.due.get(&(None, id))
     }
 
     /// Returns the id of the oldest remaining message among an original and its duplicates.
     fn oldest(&self, which: Nth) -> Option<MessageId> {
         // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
-        let all = |id| (which, MessageId(id));
-        let mut found = self.by_nth.range(all(0)..=all(u64::MAX));
-        found.next().map(|&(_, id)| id)
+        let all = |id| (Some(which), MessageId(id));
+        let mut found = self.due.range(all(0)..=all(u64::MAX));
+        found.next().map(|(&(_, id), _)| id)
     }
 }
 
-/// Returns a message's key in the index: its [`Nth`], followed by its id.
-fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (Nth, MessageId) {
+fn index_keys<M: HasKind>(envelope: &Envelope<M>) -> [(Option<Nth>, MessageId); 2] {
     let which = Nth {
         kind: envelope.message.kind(),
         from: envelope.from,
         to: envelope.to,
         nth: envelope.nth,
     };
-    (which, envelope.id)
+    [(None, envelope.id), (Some(which), envelope.id)]
 }
 
 /// Returns the key of a held message, which is due at no time.
@@ -198,7 +202,7 @@ impl<M: HasKind + Clone> Transit<M> {
             return Some(held);
         }
         match &self.index {
-            Some(index) => self.moving.get(index.moving.get(&id)?),
+            Some(index) => self.moving.get(index.due(id)?),
             None => self.moving.values().find(|envelope| envelope.id == id),
         }
     }
@@ -223,7 +227,7 @@ impl<M: HasKind + Clone> Transit<M> {
         self.enable_index();
         let envelope = match (self.held.remove(&held_key(id)), &self.index) {
             (Some(held), _) => held,
-            (None, Some(index)) => self.moving.remove(index.moving.get(&id)?)?,
+            (None, Some(index)) => self.moving.remove(index.due(id)?)?,
             (None, None) => {
                 let (&due, _) = self.moving.iter().find(|(_, envelope)| envelope.id == id)?;
                 self.moving.remove(&due)?
@@ -307,8 +311,7 @@ mod tests {
                 assert!(step % 8 != 0 || finds_all(&cluster), "{seed}");
                 if let Some(index) = &cluster.transit.index {
                     looked += cluster.transit.len();
-                    assert_eq!(index.moving.len(), cluster.transit.moving.len());
-                    assert_eq!(index.by_nth.len(), cluster.transit.len());
+                    assert_eq!(index.due.len(), 2 * cluster.transit.len());
                 }
             }
         }
