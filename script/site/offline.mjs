@@ -23,7 +23,7 @@ const names = readdirSync(folder, { recursive: true, withFileTypes: true })
   .filter(name => !LEFT.test(name) || isShown(name))
   .sort();
 const read = name => readFileSync(join(folder, name));
-const listed = () => names.map(name => [name, hash('sha256', read(name), 'base64').slice(0, 10)]);
+const listed = () => names.map(name => [name, hash('sha256', read(name), 'base64').slice(0, 8)]);
 
 /** Says in each page which build it is of, as an attribute of its root. */
 function mark(build) {
