@@ -6,16 +6,17 @@
 //! Lengths are pixels from the card's center, before magnification. `w` and `h` are always half sizes, and 0.36 of a
 //! font size is the distance from the middle of a text to its baseline.
 
-use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name, tp};
+use crate::base::{Phrase, Roles, Token, phrase, tp};
 use crate::simulation::ProcessSpec;
 use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form};
 use crate::view::geometry::Point;
-use crate::view::letters::{bold_width, fitting, is_wide, phrase_width, width};
+use crate::view::letters::{bold_width, is_wide, phrase_width, width};
 use crate::view::node::{self, Field, Node};
 
 use super::label::{LABEL_FONT_SIZE, fitting_label, label_width, shortened_label};
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
+use super::shortening::{fitting_name, fitting_value};
 
 /// The font size of a vote's label and ballot, where the label would otherwise be left out.
 const TIGHT_FONT_SIZE: f64 = 11.0;
@@ -167,7 +168,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
         true => (size, half * 1.1),
         false => (12.0 / cards.scale, half * 2.5),
     };
-    let name = writer.name(&spec.name, size, room);
+    let name = fitting_name(&spec.name, size, room);
     let middle = |y| Point { x: 0.0, y };
     writer.text(
         middle(size * 0.36),
@@ -191,7 +192,10 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
                 name = "✓ ".into();
             }
             let room = 2.0 * reach / cards.scale - width(&name, writer.font_size);
-            phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
+            phrase![
+                name,
+                Token::Value(fitting_value(writer.font_size, &text.to_string(), room))
+            ]
         }
         None => {
             let fits =
@@ -260,7 +264,7 @@ impl Writer {
             true => (size, radius * 1.5),
             false => (12.0, 2.0 * x - 2.0),
         };
-        let name = self.name(&spec.name, size, room);
+        let name = fitting_name(&spec.name, size, room);
         let (promise, vote) = node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
         self.face.badge = (bold_width(&name, size) <= 1.7 * radius).then_some(Badge {
             at,
@@ -334,7 +338,7 @@ impl Writer {
         let mut texts = node.activity.iter().cloned().chain(idle);
         let doing = texts.find(|doing| phrase_width(doing, 12.5) < room - needed);
         let doing = doing.unwrap_or_default();
-        let name = self.name(&spec.name, size, room - phrase_width(&doing, 12.5));
+        let name = fitting_name(&spec.name, size, room - phrase_width(&doing, 12.5));
         let line = |x, by: f64| Point {
             x,
             y: corner.y + top - by,
@@ -426,6 +430,11 @@ impl Writer {
                 break;
             }
         }
+        // Rather than leave out the name, put the ballot beside the value.
+        let fits = |text: &Phrase| phrase_width(text, self.font_size) <= self.line_width(area);
+        if above.0.len() == 1 && area.h >= LOW_SLOT && field.texts.iter().any(fits) {
+            return self.two_lines(area, field, None);
+        }
         let value = Phrase(field.texts[0].0[..1].into()).to_string();
         // Wide characters are also too tall for two lines in a low slot, so there the name gives way.
         if area.h < LOW_SLOT && format!("{above}{value}").contains(is_wide) {
@@ -434,14 +443,22 @@ impl Writer {
                 .last()
                 .map(|text| Phrase(text.0[1..].into()))
                 .unwrap_or_default();
-            let value = self.fitting(&value, room - 6.0 - phrase_width(&ballot, self.font_size));
+            let value = fitting_value(
+                self.font_size,
+                &value,
+                room - 6.0 - phrase_width(&ballot, self.font_size),
+            );
             let (at, line) = (
                 baseline(area, self.font_size, 0.0, 0.0),
                 phrase![Token::Value(value)].and(ballot),
             );
             return self.text(at, Anchor::Middle, self.font_size, "says", line);
         }
-        let below = phrase![Token::Value(self.fitting(&value, room - 2.0))];
+        let below = phrase![Token::Value(fitting_value(
+            self.font_size,
+            &value,
+            room - 2.0
+        ))];
         let is_tight = phrase_width(&above, LABEL_FONT_SIZE) > room;
         let size = if is_tight {
             TIGHT_FONT_SIZE
@@ -456,10 +473,10 @@ impl Writer {
         let room = self.line_width(area);
         let (kind, above, below) = match changed {
             Some((old, new)) => {
-                let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));
+                let new = Token::Value(fitting_value(self.font_size, &new, room - ARROW_WIDTH));
                 (
                     "old",
-                    phrase![Token::Value(self.fitting(old, room))],
+                    phrase![Token::Value(fitting_value(self.font_size, old, room))],
                     phrase!["→", new],
                 )
             }
@@ -494,8 +511,8 @@ impl Writer {
         // Each value gets half of the width, plus whatever the other does not use.
         let room = 2.0 * reach - ARROW_WIDTH;
         let wide = |text: &str| bold_width(text, size);
-        let new = self.fitting(new, (room / 2.0).max(room - wide(old)));
-        let old = self.fitting(old, room - wide(&new));
+        let new = fitting_value(self.font_size, new, (room / 2.0).max(room - wide(old)));
+        let old = fitting_value(self.font_size, old, room - wide(&new));
         let middle = line((wide(&old) - wide(&new)) / 2.0);
         self.text(
             line(-reach),
@@ -554,45 +571,12 @@ impl Writer {
         };
         let mut texts = field.texts.iter();
         let fits = texts.find(|text| phrase_width(text, self.font_size) <= room);
-        fits.cloned()
-            .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
-    }
-
-    /// Shortens a text to fit. If the text already has an ellipsis, its end is kept, because the end distinguishes it
-    /// from similar values. So does the end of a text like `node-2`.
-    fn fitting(&self, text: &str, room: f64) -> String {
-        let end = text.split_once('…').map_or("", |(_, end)| end);
-        let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));
-        let mut texts = [text.to_owned()].into_iter().chain(ends);
-        let found = texts.find(|it| bold_width(it, self.font_size) <= room);
-        let is_name = text.ends_with(char::is_alphanumeric)
-            && text.contains(|it: char| it.is_numeric() || it.is_ascii_punctuation());
-        match found {
-            Some(found) => found,
-            None if is_name => self.name(text, self.font_size, room),
-            None => fitting(text, self.font_size, room),
-        }
-    }
-
-    /// Shortens a process's name to fit.
-    fn name(&self, name: &str, size: f64, room: f64) -> String {
-        let count = name.chars().count();
-        let short = (count.min(4)..=count)
-            .rev()
-            .map(|length| shorten_name(name, length));
-        // With room for only two or three characters, keep the end of a name like node-1a, but the start of a plain
-        // word.
-        let is_word = name.chars().all(char::is_alphabetic) || shorten_name(name, count) != name;
-        let last = [3, 2].into_iter().map(|length| match is_word {
-            true => shorten(name, length),
-            false => ['…']
-                .into_iter()
-                .chain(name.chars().skip((count + 1).saturating_sub(length)))
-                .collect(),
-        });
-        let mut fits = short
-            .chain(last)
-            .filter(|name: &String| bold_width(name, size) <= room);
-        fits.next().unwrap_or_else(|| shorten_name(name, 1))
+        fits.cloned().unwrap_or_else(|| {
+            phrase![Token::Value(fitting_value(
+                self.font_size,
+                &shortest.to_string(),
+                room
+            ))]
+        })
     }
 }

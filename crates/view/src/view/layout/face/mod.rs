@@ -16,6 +16,7 @@ mod label;
 pub(crate) mod parts;
 pub(crate) mod round;
 pub(crate) mod server;
+mod shortening;
 
 #[doc(hidden)]
 pub use self::{card::card, label::label_width};
@@ -61,5 +62,7 @@ mod tests {
     fn a_vote_in_the_ballot_of_a_server_keeps_its_label_on_a_tall_card() {
         let texts = texts_of_vote(Form::Tall, "X", "1.S1");
         assert_eq!(texts, ["A", "voted 1.S1", "X"]);
+        let texts = texts_of_vote(Form::Tall, "X", "10.S1");
+        assert_eq!(texts, ["A", "voted", "X 10.S1"]);
     }
 }
