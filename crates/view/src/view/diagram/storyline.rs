@@ -71,6 +71,9 @@ impl<'a, P: Described> Strip<'a, P> {
     /// violations and the decision get their room before faults do, and faults before a log's choices.
     pub fn storyline(&self) -> Element {
         let mut previous = f64::MIN;
+        let marks = self.marks.iter();
+        let essential = marks.filter(|&&(mark, fact)| is_essential(mark, fact));
+        let mut remaining = essential.count();
         let spread = |&(mark, fact): &(Mark, &'a Fact<P>)| {
             let x = self.scale.x(mark.at as f64);
             if !is_essential(mark, fact) {
@@ -78,8 +81,10 @@ impl<'a, P: Described> Strip<'a, P> {
             }
             // These often come together, so each steps a little aside from the one before it.
             previous = within(previous + STEP, x, x + 2.0 * STEP);
-            // The point where two runs diverge is drawn at the end of a scale.
-            (mark, fact, previous.min(self.scale.right - STEP))
+            // Leave room for the next ones, and for the point where two runs diverge, which is at the end of a scale.
+            let last = self.scale.right - STEP * remaining.min(3) as f64;
+            remaining -= 1;
+            (mark, fact, previous.min(last))
         };
         let mut marks = Vec::from_iter(self.marks.iter().map(spread));
         marks.sort_by_cached_key(|(mark, fact, _)| match mark.sign {
