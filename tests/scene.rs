@@ -413,7 +413,8 @@ fn the_stage_has_one_emphasis_at_a_time() {
 fn a_crashed_card_says_down() {
     let says_down = |run: &Run| {
         let scene = scene(run, (1040.0, 470.0));
-        drawn(&scene, Layer::Processes)
+        // This layer is painted over messages.
+        drawn(&scene, Layer::Words)
             .iter()
             .any(|it| it.text == "down")
     };

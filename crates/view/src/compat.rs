@@ -88,7 +88,7 @@ pub fn flights(
         subject: &[],
     };
     let mut envelopes = cluster.by_number(most).into_iter();
-    let all = lay_out(&moment, most, placement, written, still).into_iter();
+    let all = lay_out(&moment, most, placement, written, &[], still).into_iter();
     all.filter_map(|flight| {
         Some(Flight {
             envelope: envelopes.find(|its| its.id == flight.envelope.id)?.clone(),

@@ -69,6 +69,8 @@ pub struct Surroundings {
     pub taken: Vec<Area>,
     /// The number of processes, whose areas come first in `taken`.
     pub processes: usize,
+    /// The labels of quorums and of adopted votes, which would hide a marker.
+    pub labels: Vec<Area>,
     /// The size of the stage.
     pub size: (f64, f64),
     /// The countdown rings of timers.
@@ -254,7 +256,8 @@ impl Painter {
             let is_moving_marker = !still && label.is_none();
             let areas = || shown.iter().map(|(_, label)| label.area);
             if is_moving_marker {
-                at = areas().fold(at, make_way);
+                let fixed = surroundings.labels.iter().copied();
+                at = fixed.chain(areas()).fold(at, make_way);
             }
             child.put(at);
             // Between two labels, a marker may find no room. It then hides, as it does behind a process that it passes.

@@ -102,6 +102,7 @@ pub fn use_layers(
     let surroundings = Surroundings {
         taken: scene.taken(placement),
         processes: placement.figures.len(),
+        labels: scene.labels.clone(),
         size: (placement.frame.width, placement.frame.height),
         rings: scene.timers.clone(),
         retries: motion.retries.iter().map(|&(_, due)| due).collect(),

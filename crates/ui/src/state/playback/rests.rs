@@ -26,14 +26,18 @@ struct Rest {
 }
 
 impl Rests {
-    /// Puts the messages back where they were, if no time has passed and none is new or has another path. A fault in
-    /// the past opens a branch, so this also holds across branches. If this pause `interrupts` playback soon after the
-    /// previous one, they stay where they have flown since.
+    /// Puts the messages back where they were, if no time has passed and none is new. A fault in the past opens a
+    /// branch, so this also holds across branches. If this pause `interrupts` playback soon after the previous one, they
+    /// stay where they have flown since.
     pub fn keep(&mut self, time: Millis, flights: &mut [Flight<Style>], interrupts: bool) {
         let known = |flight: &Flight<Style>| {
             let (known, envelope) = (self.find(self.time, flight.envelope.id)?, &flight.envelope);
-            if known.way != flight.way || known.label != flight.label {
+            if known.label != flight.label {
                 return None;
+            }
+            // A partition shortens the paths that it cuts.
+            if known.way != flight.way {
+                return Some((flight.pose, flight.labelled));
             }
             let (mut pose, mut labelled) = (known.pose, known.labelled);
             let passed = time.0.checked_sub(self.time.0)?;

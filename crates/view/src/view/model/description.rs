@@ -42,7 +42,7 @@ pub struct Moment<'a, P: Protocol> {
     pub shows_only_cited: bool,
     /// Whether a new message rests at its sender, as in playback. Otherwise it rests well along its link.
     pub starts_at_sender: bool,
-    /// The messages that had labels when playback was interrupted. They go on standing for their copies.
+    /// The messages that had labels when playback was interrupted. No other gets one, which would move them.
     pub labeled: Vec<MessageId>,
 }
 

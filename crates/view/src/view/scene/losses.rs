@@ -121,7 +121,9 @@ impl Scene {
                         .end,
                 )
             };
-            shown(event.at, envelope.id).or_else(end)
+            // In manual delivery, the message was last shown before the action that dropped it.
+            let seen = Millis(event.at.0.saturating_sub(cluster.is_in_hand().into()));
+            shown(seen, envelope.id).or_else(end)
         });
         let half = f64::from(size(placement));
         let mut areas: Vec<Area> = Vec::new();

@@ -19,7 +19,7 @@ use super::crowd::Figure;
 use super::text;
 
 /// Draws the process as a button. Returns that drawing, and separately the text that is painted over messages, which is
-/// only text that has no card behind it.
+/// the sign "down" and text that has no card behind it.
 ///
 /// A card's text is a sibling of the button instead of a child, because the button's accessible name already has that
 /// content.
@@ -83,8 +83,8 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         .filter(|_| !figure.is_up)
         .map(|area| down_label(area, scale));
     [
-        Element::default().with(button).with(words).with_all(down),
-        Element::default(),
+        Element::default().with(button).with(words),
+        Element::default().with_all(down),
     ]
 }
 

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::base::{ProcessId, ProcessSet};
+use crate::base::{ProcessId, ProcessSet, Value};
 use crate::protocol::Invariant;
 use crate::scenario::About;
 use crate::simulation::Process;
@@ -82,6 +82,8 @@ pub struct Scene {
     pub timers: Vec<Timer>,
     /// The areas that have text, which messages keep clear of.
     pub written: Vec<Area>,
+    /// Those of them that are labels in the open, which messages have to pass.
+    pub labels: Vec<Area>,
     /// Whether two different values are chosen, which violates agreement.
     pub is_split: bool,
     /// The members of the quorum that is outlined.
@@ -104,7 +106,14 @@ impl Scene {
         most: usize,
         is_still: bool,
     ) -> Vec<Flight<Style>> {
-        lay_out(moment, most, placement, &self.written, is_still)
+        lay_out(
+            moment,
+            most,
+            placement,
+            &self.written,
+            &self.walls,
+            is_still,
+        )
     }
 }
 
@@ -213,12 +222,15 @@ impl<P: Described> Stage<P> {
                 annotations::thread_labels(hues, &labeled).into(),
             )
         }));
+        let mut labels = Vec::from_iter(labeled.iter().map(|thread| thread.area));
         let mut written = floor.written;
-        written.extend(labeled.iter().map(|thread| thread.area));
+        written.extend(&labels);
+        labels.extend(floor.tags.iter().map(|tag| tag.area));
         Scene {
             items,
             timers: timers(moment, placement, &ids),
             written,
+            labels,
             is_split: moment.cluster.failure(Invariant::Agreement).is_some(),
             outlined: Vec::from_iter(floor.partial_quorums.into_iter().flat_map(|it| it.members)),
             walls: network.walls,
@@ -234,15 +246,15 @@ impl<P: Described> Stage<P> {
         } else {
             moment.cluster.values()
         };
-        // Adding a value changes no existing drawing, unless it begins like another. Both are then shortened otherwise.
+        // Adding a value changes no existing drawing, unless another value is now shortened otherwise.
         match &mut self.shared {
             Some((known, texts)) if *known == frame && values.starts_with(texts) => {
-                for new in &values[texts.len()..] {
-                    if texts.iter().any(|old| begin_alike(old, new)) {
-                        self.processes.clear();
-                    }
-                    texts.push(new.clone());
+                let (names, earlier) = (moment.names, moment.names.knowing(texts));
+                let differs = |value| names.value_text(value) != earlier.value_text(value);
+                if values.len() > texts.len() && (0..texts.len() as u32).map(Value).any(differs) {
+                    self.processes.clear();
                 }
+                texts.extend_from_slice(&values[texts.len()..]);
             }
             _ => {
                 *self = Self::default();
@@ -325,12 +337,6 @@ impl<P: Described> Stage<P> {
         });
         Some(drawing.clone())
     }
-}
-
-/// Returns whether two values have the same beginning, so that they may look the same when they are cut off.
-fn begin_alike(one: &str, other: &str) -> bool {
-    const SHORTEST: usize = 3;
-    one.chars().take(SHORTEST).eq(other.chars().take(SHORTEST))
 }
 
 fn options<P: Described>(

@@ -17,6 +17,7 @@ use crate::view::geometry::{Point, Shape, Way, share_of, within};
 use crate::view::letters::phrase_width;
 use crate::view::pose::{Pose, Resting, SIGN, label_way, nearest_free, poses};
 use crate::view::style::Style;
+use crate::view::wall::Wall;
 
 /// The distance between a process and a message that it sends to itself.
 const SELF_MESSAGE_OFFSET: f64 = 22.0;
@@ -119,13 +120,14 @@ impl<M> Flight<M> {
     }
 }
 
-/// Lays out the first `most` messages, avoiding the `written` areas, which have text. `still` says whether playback is
-/// paused.
+/// Lays out the first `most` messages, avoiding the `written` areas, which have text. A message on a cut link flies only
+/// up to the `walls`. `still` says whether playback is paused.
 pub(crate) fn lay_out<P: Described>(
     moment: &Moment<P>,
     most: usize,
     placement: Placement,
     written: &[Area],
+    walls: &[Wall],
     still: bool,
 ) -> Vec<Flight<Style>> {
     let (Moment { cluster, names, .. }, Placement { frame, figures, .. }) = (moment, placement);
@@ -136,9 +138,9 @@ pub(crate) fn lay_out<P: Described>(
     let is_focused = still && moment.shows_only_cited;
     envelopes.retain(|its| !is_focused || placement.subject.contains(&About::Message(its.id)));
     let crowded = envelopes.len() > CROWD;
-    // Each group found so far: its process, its message and its label. Requests are grouped by sender, and replies by
-    // receiver.
-    let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>)> = Vec::new();
+    // Each group found so far: its process, its message, its label and that label's half size. Requests are grouped by
+    // sender, and replies by receiver.
+    let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>, _)> = Vec::new();
     let mut alike = Vec::with_capacity(envelopes.len());
     let mut flights = Vec::with_capacity(envelopes.len());
     for &envelope in &envelopes {
@@ -153,7 +155,7 @@ pub(crate) fn lay_out<P: Described>(
             true => envelope.to,
             false => envelope.from,
         };
-        let is_same = |(other, message, _): &(ProcessId, &P::Message, _)| {
+        let is_same = |(other, message, ..): &(ProcessId, &P::Message, _, _)| {
             *other == owner && **message == envelope.message
         };
         let before = known.iter().position(is_same);
@@ -164,17 +166,20 @@ pub(crate) fn lay_out<P: Described>(
                 whole.filter(|it| 2.0 * half(it, frame).0 < CITED_WIDTH_SHARE * frame.width);
             let label =
                 whole.unwrap_or_else(|| fitting_label(names, &envelope.message, style, frame));
-            known.push((owner, &envelope.message, Rc::new(label)));
+            let half = half(&label, frame);
+            known.push((owner, &envelope.message, Rc::new(label), half));
             known.len() - 1
         });
-        let label = known[group].2.clone();
+        let (.., label, half) = known[group].clone();
         alike.push(group);
         // With many messages, one label stands for its whole group. Quiet messages, such as heartbeats, never have a
         // label.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
-        let half = half(&label, frame);
         let shown = if labelled { half } else { (SIGN, SIGN) };
-        let way = way(envelope, figure, frame, shown);
+        let mut way = way(envelope, figure, frame, shown);
+        if is_cut_off {
+            way = until_wall(way, walls);
+        }
         flights.push(Flight {
             envelope: envelope.with_message(style),
             way,
@@ -212,17 +217,14 @@ fn rest<P: Described>(
     let rests = |flight: &Flight<Style>| {
         (still || flight.envelope.held) && !flight.envelope.message.recedes
     };
-    let had_label = |flight: &Flight<Style>| moment.labeled.contains(&flight.envelope.id);
     let mut resting = Vec::new();
     for (index, &alike) in alike.iter().enumerate() {
         let flight = &flights[index];
         if !rests(flight) {
             continue;
         }
-        let stands_for_it =
-            |other: &Flight<Style>| other.group() == flight.group() && had_label(other);
         let is_marker = flight.envelope.message.is_quiet
-            || !had_label(flight) && flights.iter().any(stands_for_it);
+            || !moment.labeled.is_empty() && !moment.labeled.contains(&flight.envelope.id);
         let mut share = f64::from(flight.envelope.progress(moment.cluster.now())) / 1e6;
         if moment.starts_at_sender && !flight.envelope.held {
             share = share.max(JUST_MOVING);
@@ -300,6 +302,10 @@ fn fitting_label<P: Described>(
         };
     let room = frame.cards().map_or(room.max(LEAST_ROOM), |_| room);
     let fits = |says: &Phrase| 2.0 * half(says, frame).0 <= room;
+    let usual = P::label(names, message, frame.compact());
+    if fits(&usual) {
+        return usual;
+    }
     let (brief, mut short) = (
         P::label(names, message, true),
         P::label(&names.shortened(SHORT_LENGTH), message, true),
@@ -313,8 +319,7 @@ fn fitting_label<P: Described>(
     for (token, whole) in short.0.iter_mut().zip(head.iter().flat_map(|head| &head.0)) {
         token.clone_from(whole);
     }
-    let labels = [P::label(names, message, frame.compact()), brief, short];
-    let fitting = labels.into_iter().chain(head).find(fits);
+    let fitting = [brief, short].into_iter().chain(head).find(fits);
     let (first, rest) = style.kind.split_at(1);
     fitting.unwrap_or_else(|| {
         phrase![P::message_name(message).unwrap_or_else(|| first.to_ascii_uppercase() + rest)]
@@ -325,6 +330,15 @@ fn fitting_label<P: Described>(
 pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
     let wide = phrase_width(label, FONT_SIZE) / 2.0 + 6.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
+}
+
+fn until_wall(mut way: Way, walls: &[Wall]) -> Way {
+    for wall in walls {
+        if let Some(share) = wall.crosses(&way) {
+            way.end = way.at(share);
+        }
+    }
+    way
 }
 
 /// Returns the path of a message whose label or marker has this half size.
