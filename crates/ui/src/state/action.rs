@@ -149,6 +149,8 @@ pub enum ClusterAction {
     Rename(ProcessId, String),
     /// Switches a mutation, which is a broken rule or a safe variant, on or off.
     SetMutation(AnyMutation, bool),
+    /// Switches off all broken rules, as one step of Undo.
+    RemoveBugs,
     /// Sets the quorum sizes for promises and for votes.
     SetQuorums(u16, u16),
     /// Sets custom quorums: the sizes for promises and for votes, if any, and the acceptors' weights or explicit quorum
@@ -396,8 +398,10 @@ impl Action {
         self.is_by_clock()
             || matches!(
                 self,
-                Self::Cluster(ClusterAction::Move(..))
-                    | Self::View(ViewAction::Select(_) | ViewAction::Draft(..))
+                Self::Cluster(ClusterAction::Move(..) | ClusterAction::SetQuorums(..))
+                    | Self::View(
+                        ViewAction::Select(_) | ViewAction::Draft(..) | ViewAction::ClosePanel
+                    )
             )
     }
 

@@ -395,3 +395,16 @@ fn a_lesson_does_not_suggest_restarting_a_server_that_lost_its_disk() {
     user.crash("B");
     assert_eq!(offers(&user), ["Bring B back"]);
 }
+
+#[test]
+fn a_busy_client_says_that_a_typed_command_waits() {
+    let mut user = User::open("scenario=live-cluster");
+    for command in ["set y 1", "set y 2"] {
+        user.act(Action::View(ViewAction::Draft(
+            user.id("Ann"),
+            command.into(),
+        )));
+        user.edit(ClusterAction::ProposeAlone(user.id("Ann")));
+    }
+    assert!(user.has_notice("Ann sends this after its earlier commands."));
+}

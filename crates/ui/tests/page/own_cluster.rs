@@ -71,8 +71,7 @@ fn a_check_has_a_proposer_that_was_added_late() {
 
 #[test]
 fn a_new_run_has_a_proposer_that_was_added_late_from_its_start() {
-    let changes: [Step; 5] = [
-        break_rule,
+    let changes: [Step; 4] = [
         |user| user.edit(ClusterAction::SetQuorums(4, 2)),
         |user| user.add(Roles::ACCEPTOR),
         |user| user.remove("A"),
@@ -86,6 +85,18 @@ fn a_new_run_has_a_proposer_that_was_added_late_from_its_start() {
             assert!(user.processes().contains(&"Q".into()), "{first} {second}");
             assert_checks_both_values(&user, (first, second));
         }
+    }
+}
+
+#[test]
+fn a_rule_change_keeps_a_proposer_that_was_added_late() {
+    for (index, before) in BEFORE.iter().enumerate() {
+        let mut user = built();
+        before(&mut user);
+        break_rule(&mut user);
+        assert_checks_both_values(&user, (index, 0));
+        user.play();
+        assert!(user.processes().contains(&"Q".into()), "{index}");
     }
 }
 

@@ -7,6 +7,7 @@ use paxos_ui::state::{
     Action, ClusterAction, Mode, OpenAction, Rests, Screen, ScreenAction, StageItem, Tab,
     TimeAction, Tool, ViewAction,
 };
+use paxos_view::view::area::Area;
 use paxos_view::view::conflict::conflict;
 use paxos_view::view::description::Moment;
 use paxos_view::view::frame::Frame;
@@ -259,12 +260,13 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
         }
         user.edit(ClusterAction::SetMutation(bug.into(), true));
         let (run, own) = (user.run().id(), user.run().branch().id());
+        let given = user.run().commands().count();
         user.edit(ClusterAction::FindFailure);
         assert_eq!(user.run().branch().parent(), Some(own));
         let linked = paxos_scenario::history::Run::from_link(&user.run().to_link()).unwrap();
         assert_eq!(linked.branch().parent(), Some(own));
         assert_eq!((user.run().id(), user.page.time.mode), (run, Mode::Playing));
-        assert_eq!(user.run().commands_done(), 0);
+        assert_eq!(user.run().commands_done(), given);
         assert_eq!(
             user.page.time.instant.get(),
             user.run().cursor().time.0 as f64
@@ -278,7 +280,7 @@ fn a_failing_run_continues_the_users_own_where_that_is_enough() {
         assert!(user.run().cluster().failure(Invariant::Agreement).is_some());
         user.undo();
         assert_eq!(user.run().branch().id(), own);
-        assert_eq!(user.run().commands().count(), 0);
+        assert_eq!(user.run().commands().count(), given);
     }
 }
 
@@ -315,7 +317,7 @@ fn a_bug_that_needs_a_special_schedule_goes_to_the_model_checker() {
     ));
     user.edit(ClusterAction::FindFailure);
     assert_eq!(user.page.tab(), Some(Tab::Check));
-    assert!(!user.run().is_touched());
+    assert_eq!(user.run().commands().count(), 2);
 
     let (own, title) = (user.run().id(), user.page.scenario().title.clone());
     let found = paxos_scenario::scenario::built_in("amnesia").unwrap();
@@ -431,7 +433,7 @@ fn an_interruption_keeps_the_labels_that_playback_showed() {
     for shown in &all {
         moment.labeled = vec![shown.envelope.id];
         let mut flights = scene.flights(&moment, placement, 100, true);
-        flights.retain(|it| it.labelled && it.envelope.from == shown.envelope.from);
+        flights.retain(|it| it.labelled);
         let labeled = Vec::from_iter(flights.iter().map(|it| it.envelope.id));
         assert_eq!(labeled, moment.labeled);
     }
@@ -448,4 +450,87 @@ fn a_cause_names_every_forgetful_acceptor_that_the_proposer_heard_from() {
     let names = Names::new(&run.scenario().setup, run.cluster());
     let cause = conflict(&run, &names).unwrap().cause.unwrap().sentence;
     assert!(cause.to_string().contains("forgot their votes"), "{cause}");
+}
+
+#[test]
+fn the_notice_about_new_quorums_outlasts_a_second_change() {
+    let mut user = duel();
+    user.play();
+    user.edit(ClusterAction::SetQuorums(1, 2));
+    user.edit(ClusterAction::SetQuorums(1, 1));
+    assert!(user.has_notice("The quorums have changed."));
+}
+
+#[test]
+fn undo_shows_a_notice_only_if_it_leaves_the_branch() {
+    let mut user = duel();
+    user.play();
+    user.crash("A");
+    user.undo();
+    assert!(!user.has_notice("Undo"));
+    user.redo();
+    user.act(Action::Time(TimeAction::Seek(Millis(30))));
+    user.crash("B");
+    let crash = user.page.undoable().unwrap();
+    user.undo();
+    assert!(user.has_notice(&format!("Undo: {crash}")));
+}
+
+#[test]
+fn acting_in_the_past_opens_a_branch_after_a_change_of_the_rules() {
+    let mut user = duel();
+    user.play();
+    user.crash("A");
+    user.act(Action::Time(TimeAction::Seek(Millis(30))));
+    user.edit(ClusterAction::SetMutation(Mutation::Amnesia.into(), true));
+    user.crash("B");
+    assert_eq!(user.run().branches().len(), 2);
+}
+
+#[test]
+fn one_undo_brings_back_all_removed_bugs() {
+    let mut user = duel();
+    user.play();
+    for bug in [Mutation::Amnesia, Mutation::CountsMessages] {
+        user.edit(ClusterAction::SetMutation(bug.into(), true));
+    }
+    let before = user.run().id();
+    user.edit(ClusterAction::RemoveBugs);
+    assert_eq!(user.page.scenario().setup.rules(), []);
+    user.undo();
+    assert_eq!(user.run().id(), before);
+}
+
+#[test]
+fn a_second_new_acceptor_repeats_the_reason_for_the_new_run() {
+    let mut user = duel();
+    user.play();
+    user.add(Roles::ACCEPTOR);
+    user.add(Roles::ACCEPTOR);
+    assert!(user.has_notice("E joins. Acceptors are fixed within a run"));
+    // One Undo would only remove E.
+    assert!(!user.has_notice("Undo"));
+}
+
+#[test]
+fn a_message_on_a_cut_link_stops_at_the_partition() {
+    let mut user = duel();
+    user.act(Action::Time(TimeAction::Step));
+    let sides = [&["P", "A"][..], &["Q", "B", "C", "L"]];
+    let groups = sides.map(|side| side.iter().map(|name| user.id(name)).collect());
+    let groups = groups.to_vec();
+    user.edit(ClusterAction::Do(Command::Partition { groups }));
+    let (run, layout) = (user.run(), user.page.layout(Frame::new(1040.0, 470.0)));
+    let moment = Moment::new(&run.scenario().setup, run.cluster(), layout.frame);
+    let placement = layout.placement(&[]);
+    let scene = Stage::default().scene(&moment, placement, Focus::default());
+    let flights = scene.flights(&moment, placement, 100, false);
+    assert_eq!(flights.len(), 6);
+    for flight in flights {
+        let (at, w, h) = (flight.way.end, 1.0, 1.0);
+        let is_cut = run
+            .cluster()
+            .is_cut(flight.envelope.from, flight.envelope.to);
+        assert_eq!(scene.is_on_wall(&Area { at, w, h }), is_cut, "{flight:?}");
+    }
 }

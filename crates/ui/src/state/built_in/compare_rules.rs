@@ -58,7 +58,7 @@ impl Comparing for Page {
         }
         if let Some(time) = before_effect {
             self.reduce_time(TimeAction::Seek(time));
-            notice.push(t!("The run goes back to just before that first matters."));
+            notice.push(t!("The run rewinds to where it matters."));
         }
         self.notify_of_new_run(&notice);
     }

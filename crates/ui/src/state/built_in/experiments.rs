@@ -384,9 +384,7 @@ impl Page {
         };
         scenario.until = end.after(Millis(lease.duration.into()));
         let why = t!("A stale read is set up.").into();
-        let because = Some(t!("settings" @ "They are fixed within a run"));
-        self.begin(scenario, Some(Change { why, because }));
-        self.feedback.notices.clear();
+        self.begin(scenario, Some(Change { why, because: None }));
         self.session.borrow_mut().run_mut().run_until(start);
         let old = name(&self.run(), process);
         Ok(Plan {

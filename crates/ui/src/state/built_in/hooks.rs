@@ -41,7 +41,12 @@ impl Build for Page {
     const HAS_NAMES_IN_WORDS: bool = false;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        let edits = self.edits;
         let mut page = self.reduce_now(action);
+        // Finding the blame replays the run, so keep it while the same step is shown.
+        if page.edits == edits && page.describes_step() {
+            return page;
+        }
         let blame = page.blame_for_step().map(Rc::new);
         if blame.is_some() || page.feedback.blame.is_some() {
             Rc::make_mut(&mut page).feedback.blame = blame;

@@ -29,8 +29,9 @@ pub fn crash_or_restart(process: ProcessId, is_up: bool) -> Command {
 impl Page {
     pub(in crate::state) fn reduce_cluster(&mut self, action: ClusterAction) {
         let (run, branches) = (self.run().id(), self.run().branches().len());
-        let has_own_notice = matches!(action, ClusterAction::FindFailure);
+        let next_notice = self.feedback.next_notice;
         self.change_cluster(action);
+        let has_own_notice = self.feedback.next_notice != next_notice;
         let has_branched = self.run().id() == run && self.run().branches().len() > branches;
         if self.is_sandbox() && has_branched && !has_own_notice {
             self.notify(t!("Acting in the past began a new branch. The old one is kept.").into());
@@ -68,20 +69,17 @@ impl Page {
                 self.explain(t!("this run is written as text, so change the name there"))
             }
             ClusterAction::Rename(id, name) => self.rename(id, name.trim()),
-            ClusterAction::SetMutation(mutation, broken) => self.set_mutation(mutation, broken),
+            ClusterAction::SetMutation(mutation, broken) => self.set_rules(&[mutation], broken),
+            ClusterAction::RemoveBugs => {
+                let mut bugs = self.scenario().setup.rules();
+                bugs.retain(|rule| !rule.is_variant());
+                self.set_rules(&bugs, false);
+            }
             ClusterAction::SetQuorums(phase1, phase2) => {
-                let why = match self.scenario().setup.protocol.has_ballots() {
-                    true => t!(
-                        "Quorums of {promises} for promises and {votes} for votes.",
-                        promises = phase1,
-                        votes = phase2
-                    ),
-                    false => t!("Quorums of {votes}.", votes = phase2),
-                };
-                self.set_quorums(Some(phase1), Some(phase2), Uneven::default(), why);
+                self.set_quorums(Some(phase1), Some(phase2), Uneven::default())
             }
             ClusterAction::SetCustomQuorums(phase1, phase2, uneven) => {
-                self.set_quorums(phase1, phase2, uneven, t!("Custom quorums.").into());
+                self.set_quorums(phase1, phase2, uneven)
             }
             ClusterAction::PlayFuture(value) => self.play_future(&value),
             ClusterAction::FindFailure => self.find_failure(),

@@ -113,13 +113,15 @@ impl Page {
         let offers = self.feedback.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
         let offered = offers.rev().find(is_replay);
-        let because = Some(because);
-        let is_saved = self.begin(scenario, Some(Change { why, because }));
+        let change = Change {
+            why,
+            because: Some(because),
+        };
+        let is_saved = self.begin(scenario, Some(change.clone()));
         match offered {
-            // The previous run was discarded, because nothing had happened in it. Repeat the offer that it had.
+            // The previous run was discarded, because nothing had happened in it. Repeat the notice that it had.
             Some(offer) if !is_saved => {
-                let text = t!("You can replay your actions from the previous run here.");
-                self.notify(text.into());
+                self.notify_of_change(change, false);
                 self.offer(offer);
             }
             _ if is_saved && has_commands => self.offer(Offer::Replay(old)),

@@ -24,6 +24,7 @@ use crate::state::runs::undo_step::{Replaced, SavedState};
 use crate::state::{Comparing, Editing, Lessons, Mode, Page, Runs, TimeAction, Timing};
 
 /// The description of a change that needs a new run.
+#[derive(Clone)]
 pub(in crate::state) struct Change {
     /// A sentence that says what changed.
     pub(in crate::state) why: String,
@@ -94,7 +95,7 @@ impl Page {
         let why = change.as_ref().map(|change| change.why.clone());
         let is_saved = self.begin_replaying(scenario, why, keep, None);
         if is_saved && let Some(change) = change {
-            self.notify_of_change(change);
+            self.notify_of_change(change, true);
         }
         is_saved
     }
@@ -131,14 +132,18 @@ impl Page {
         is_saved
     }
 
-    fn notify_of_change(&mut self, Change { why, because }: Change) {
+    /// Shows the notice about a change. It offers Undo only if the run before it `is_saved`.
+    pub(super) fn notify_of_change(&mut self, Change { why, because }: Change, is_saved: bool) {
         let consequence = match because {
             Some(reason) => t!("{reason}, so this is a new run."),
-            None if self.run().branches().len() > 1 => t!("All branches start over.").into(),
+            None if self.run().branches().len() > 1 => {
+                t!("Each branch is replayed from the start.").into()
+            }
             None => t!("The run starts over.").into(),
         };
-        let back = t!("Undo brings back the old run.");
-        self.notify_of_new_run(&[&why, &consequence, back]);
+        let mut notice = vec![why.as_str(), &consequence];
+        notice.extend(is_saved.then_some(t!("Undo brings back the old run.")));
+        self.notify_of_new_run(&notice);
     }
 
     /// Shows the one notice about a new run: what has changed, and what follows from it.
@@ -273,9 +278,9 @@ impl Page {
         run.branches().len() > 1 && !run.has_left_manual()
     }
 
-    /// Returns the scenario to repeat with other rules or settings. Branches keep their own commands.
-    fn scenario_to_repeat(&self) -> Scenario {
-        if self.replays_branches() {
+    /// Returns the scenario to repeat with other rules or settings. Branches that it `replays` keep their own commands.
+    fn scenario_to_repeat(&self, replays: bool) -> Scenario {
+        if replays {
             return Scenario::clone(&self.scenario());
         }
         self.repeated()
@@ -283,8 +288,8 @@ impl Page {
 
     /// Starts a [scenario to repeat](Self::scenario_to_repeat) with other rules or settings, and returns whether the old
     /// run stays in the session.
-    fn begin_repeated(&mut self, mut scenario: Scenario, why: String) -> bool {
-        let old = self.replays_branches().then(|| self.run().clone());
+    fn begin_repeated(&mut self, mut scenario: Scenario, why: String, replays: bool) -> bool {
+        let old = replays.then(|| self.run().clone());
         if old.is_none() {
             // Removing the late processes that never join may renumber the others, so it comes after every change that
             // names them.
@@ -296,31 +301,44 @@ impl Page {
 
     /// Repeats the run with another setting, which cannot change within a run for the reason `because`.
     fn begin_with_fixed(&mut self, scenario: Scenario, why: String, because: &'static str) {
-        if self.begin_repeated(scenario, why.clone()) {
+        // The user may not have read the notice yet when a button is pressed twice.
+        let had_notice = !self.feedback.notices.is_empty();
+        let is_saved = self.begin_repeated(scenario, why.clone(), self.replays_branches());
+        if is_saved || had_notice {
             let because = Some(because);
-            self.notify_of_change(Change { why, because });
+            self.notify_of_change(Change { why, because }, is_saved);
         }
     }
 
-    /// Repeats the run with a broken rule or a safe variant switched on or off.
-    pub(in crate::state) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
-        let mut scenario = self.scenario_to_repeat();
-        scenario.setup.set_rule(mutation, broken);
-        let rule = mutation.label();
-        let why = match broken {
-            true => t!("“{rule}” is on."),
-            false => t!("“{rule}” is off."),
+    /// Repeats the run with a broken rule or a safe variant switched on or off, or with several bugs off.
+    pub(in crate::state) fn set_rules(&mut self, rules: &[AnyMutation], broken: bool) {
+        let Some(&mutation) = rules.first() else {
+            return;
         };
-        let (old, now) = (self.run().id(), self.run().cluster().now());
         // Manual deliveries are not repeated, so such a run cannot get back to where it was.
         let is_timed = !self.scenario().setup.network.hand;
+        // To the user it is the same run, so acting before one of its commands must still open a branch.
+        let replays = self.replays_branches() || is_timed && self.run().is_touched();
+        let mut scenario = self.scenario_to_repeat(replays);
+        for &rule in rules {
+            scenario.setup.set_rule(rule, broken);
+        }
+        let rule = mutation.label();
+        let why = if rules.len() > 1 {
+            t!("The bugs are off.").into()
+        } else if broken {
+            t!("“{rule}” is on.")
+        } else {
+            t!("“{rule}” is off.")
+        };
+        let (old, now) = (self.run().id(), self.run().cluster().now());
         let was_playing = self.time.mode == Mode::Playing;
-        let is_saved = self.begin_repeated(scenario, why.clone());
+        let is_saved = self.begin_repeated(scenario, why.clone(), replays);
         let is_own = self.is_sandbox() && self.embed.is_none();
         if is_own && is_timed && now > Millis(0) && self.run().id() != old {
             self.return_with_rule(mutation, now, why);
         } else if is_saved {
-            self.notify_of_change(Change { why, because: None });
+            self.notify_of_change(Change { why, because: None }, true);
         }
         if is_own && was_playing {
             self.reduce_time(TimeAction::Play);
@@ -329,7 +347,7 @@ impl Page {
 
     /// Repeats the run with other settings for membership changes and leases.
     pub(in crate::state) fn set_extensions(&mut self, extensions: Extensions) {
-        let mut scenario = self.scenario_to_repeat();
+        let mut scenario = self.scenario_to_repeat(self.replays_branches());
         scenario.set_extensions(extensions);
         let setup = &mut scenario.setup;
         // A `window` turns membership changes on. Those use majorities, so drop any custom quorums.
@@ -346,7 +364,7 @@ impl Page {
     }
 
     pub(in crate::state) fn set_timing(&mut self, timing: Timing) {
-        let mut scenario = self.scenario_to_repeat();
+        let mut scenario = self.scenario_to_repeat(self.replays_branches());
         let setup = &mut scenario.setup;
         let was_live = setup.workload.is_some();
         (setup.heartbeat, setup.retry.timeout, setup.workload) =
@@ -370,18 +388,22 @@ impl Page {
         phase1: Option<u16>,
         phase2: Option<u16>,
         uneven: Uneven,
-        why: String,
     ) {
-        let mut scenario = self.scenario_to_repeat();
+        let mut scenario = self.scenario_to_repeat(self.replays_branches());
         let setup = &mut scenario.setup;
         (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
         // Custom quorums would not fit another set of members, so turn membership changes (the `window`) off.
-        let (mut extensions, mut why) = (scenario.setup.extensions, why);
+        let mut extensions = scenario.setup.extensions;
+        let mut why = String::from(t!("The quorums have changed."));
         if extensions.window.take().is_some() {
             add_sentence(&mut why, t!("Membership changes are now off."));
             scenario.set_extensions(extensions);
         }
-        self.begin_with_fixed(scenario, why, t!("Quorums are fixed within a run"));
+        self.begin_with_fixed(
+            scenario,
+            why,
+            t!("settings" @ "They are fixed within a run"),
+        );
     }
 
     /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.

@@ -100,12 +100,12 @@ impl Page {
     }
 
     /// Gives a new proposer a value that no other has, so that one press of Play starts a duel. Once the run has begun,
-    /// Play only resumes it, so the field stays empty.
+    /// Play only resumes it, so the field stays empty, unless manual delivery offers to propose the value.
     pub(in crate::state) fn suggest_value(&mut self, id: ProcessId) {
         let setup = &self.scenario().setup;
         if setup.spec(id).roles != Roles::PROPOSER
             || self.profile().input.is_sequence
-            || !self.run().is_fresh()
+            || !self.run().is_fresh() && !self.is_manual()
         {
             return;
         }
@@ -245,13 +245,26 @@ impl Page {
             // The card stays open for the next command.
             Ok(_) if self.profile().input.is_sequence => {
                 let card = self.stage.selected.filter(|_| self.is_sandbox());
+                let is_busy = self.has_open_request(id);
                 self.propose_all(vec![id]);
+                if is_busy {
+                    let name = self.scenario().setup.spec(id).shown();
+                    self.notify(t!("{name} sends this after its earlier commands."));
+                }
                 self.stage.selected = card;
                 self.resume();
             }
             Ok(_) => self.propose_all(together),
             Err(why) => self.notify(why),
         }
+    }
+
+    /// Returns whether this is a built-in client that waits for a reply.
+    fn has_open_request(&self, id: ProcessId) -> bool {
+        let run = &*self.run();
+        let process = run.built_in().and_then(|run| run.cluster().process(id));
+        let client = process.and_then(|process| process.node.multi()?.client.as_ref());
+        client.is_some_and(|client| client.wanted().next().is_some())
     }
 
     /// Proposes the drafts of these processes at the same instant.

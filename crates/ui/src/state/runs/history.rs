@@ -35,23 +35,23 @@ impl Page {
         }
     }
 
-    /// Tells screen readers which edit Undo or Redo is about to apply, if there is one.
-    fn announce_edit(&mut self, label: &str, edit: Option<String>) {
-        if let Some(text) = edit {
-            self.feedback.live_region = t!("{label}: {text}").into();
+    /// Calls `apply` to undo or redo the `edit`, and tells screen readers. A move to another branch, which changes the
+    /// whole picture, gets a notice instead.
+    fn apply_edit(&mut self, label: &str, edit: Option<String>, apply: fn(&mut Self)) {
+        let (run, branch) = (self.run().id(), self.run().branch().id());
+        apply(self);
+        let Some(text) = edit else { return };
+        let text = t!("{label}: {text}");
+        if self.run().id() == run && self.run().branch().id() != branch {
+            return self.notify(text);
         }
+        self.feedback.live_region = text.into();
     }
 
     pub(in crate::state) fn reduce_history(&mut self, action: HistoryAction) {
         match action {
-            HistoryAction::Undo => {
-                self.announce_edit(t!("Undo"), self.undoable());
-                self.undo();
-            }
-            HistoryAction::Redo => {
-                self.announce_edit(t!("Redo"), self.redoable());
-                self.redo();
-            }
+            HistoryAction::Undo => self.apply_edit(t!("Undo"), self.undoable(), Self::undo),
+            HistoryAction::Redo => self.apply_edit(t!("Redo"), self.redoable(), Self::redo),
             HistoryAction::ShowBranch(branch) => self.seek_with(|run| {
                 // Do nothing if the branch has been deleted in the meantime.
                 let _ = run.switch(branch);

@@ -33,14 +33,13 @@ pub fn conflict_card(page: &Page, run: &Run, look: &Look, dispatch: &Dispatch) -
         let seek = Action::Time(TimeAction::SeekEvent(cause.event));
         offer(t!("Go to the cause"), Some("primary"), vec![seek])
     });
-    let bugs = run.scenario().setup.rules().into_iter();
-    let mut fixes: Vec<_> = bugs
-        .filter(|rule| !rule.is_variant())
-        .map(|rule| Action::Cluster(ClusterAction::SetMutation(rule, false)))
-        .collect();
-    let count = fixes.len();
+    let rules = run.scenario().setup.rules();
+    let count = rules.iter().filter(|rule| !rule.is_variant()).count();
     // Play comes first, because it would dismiss the notice of the change.
-    fixes.insert(0, Action::Time(TimeAction::Play));
+    let fixes = vec![
+        Action::Time(TimeAction::Play),
+        Action::Cluster(ClusterAction::RemoveBugs),
+    ];
     let fix = match count {
         // The bugs are part of a challenge's rules.
         _ if page.challenge.is_some() => None,
