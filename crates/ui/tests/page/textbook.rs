@@ -193,3 +193,15 @@ fn a_broadcast_tells_a_lost_message_from_a_delivered_one() {
     deliver(&mut user, "S1", Kind::Prepare, &["S3"]);
     assert_eq!(broadcasts(&user.run())[0].lost, [user.id("S1")]);
 }
+
+#[test]
+fn a_broadcast_tells_a_rejected_message_from_an_answered_one() {
+    let mut user = open_servers_for_manual_delivery();
+    start(&mut user, "S2", Some("5"));
+    deliver(&mut user, "S2", Kind::Prepare, &["S3"]);
+    start(&mut user, "S1", Some("1"));
+    deliver(&mut user, "S1", Kind::Prepare, &["S3", "S4"]);
+    let all = broadcasts(&user.run());
+    let own = all.iter().find(|row| row.first.from == user.id("S1"));
+    assert_eq!(own.unwrap().rejecting, [user.id("S3")]);
+}

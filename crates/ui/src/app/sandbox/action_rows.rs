@@ -131,13 +131,14 @@ impl Rows<'_> {
         };
         let peer = |&(process, message): &(_, Option<MessageId>)| {
             let Some(id) = message else {
-                let is_lost = broadcast.lost.contains(&process);
-                let title = if is_lost {
-                    t!("The message was lost.")
+                let (class, title) = if broadcast.lost.contains(&process) {
+                    ("lost", t!("The message was lost."))
+                } else if broadcast.rejecting.contains(&process) {
+                    ("rejected", t!("The message was rejected."))
                 } else {
-                    t!("The message has arrived.")
+                    ("", t!("The message has arrived."))
                 };
-                return html! { <button type="button" class={classes!(is_lost.then_some("lost"))} {title} disabled=true>{ self.name(process) }</button> };
+                return html! { <button type="button" {class} {title} disabled=true>{ self.name(process) }</button> };
             };
             let mut choosing = self.actions.iter().filter(|action| action.chooses);
             let chooses = choosing.any(|it| it.command.message() == Some(Selector::Id(id)));

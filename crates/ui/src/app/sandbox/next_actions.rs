@@ -54,7 +54,7 @@ pub fn NextActions(props: &PainterProps) -> Html {
         }
         let is_folded = folded.iter().copied().any(|it| is_its(&it));
         let state = if is_folded {
-            t!("left behind")
+            t!("still waiting")
         } else {
             t!("nothing left to deliver")
         };
@@ -74,7 +74,7 @@ pub fn NextActions(props: &PainterProps) -> Html {
                 <div class="ways">
                     { page.held_back().map(|held| release_button(held, &look, dispatch)) }
                     <button type="button" aria-expanded={is_unfolded.to_string()} disabled={left_behind == 0} onclick={toggle(&is_unfolded)}>
-                        { t!("{count} left behind" | "{count} left behind", count = left_behind) }
+                        { t!("{count} more waiting" | "{count} more waiting", count = left_behind) }
                     </button>
                     <label class="check" title={t!("A button in this list also delivers the replies to its messages.")}><input type="checkbox" checked={*has_replies} onclick={toggle(&has_replies)} /><span>{ t!("With replies") }</span></label>
                     <button type="button" onclick={pick_at_random(&actions, off, dispatch)} aria-disabled={off.is_some().to_string()}

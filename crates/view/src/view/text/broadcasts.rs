@@ -22,8 +22,9 @@ pub struct Broadcast<M> {
     /// The receiver of each request or the sender of each reply, with the message while it is waiting.
     pub peers: Vec<(ProcessId, Option<MessageId>)>,
     /// The peers whose messages were lost.
-    #[doc(hidden)]
     pub lost: Vec<ProcessId>,
+    /// The peers that have replied with a Nack.
+    pub rejecting: Vec<ProcessId>,
     /// Whether the user has moved on, after delivering a part of it or after its sender has started a newer ballot.
     pub is_left_behind: bool,
     /// The index of the broadcast that these messages answer, or else this one's own.
@@ -31,6 +32,18 @@ pub struct Broadcast<M> {
 }
 
 impl<M> Broadcast<M> {
+    fn new(first: Envelope<M>, is_reply: bool, exchange: usize) -> Self {
+        Self {
+            first,
+            is_reply,
+            peers: Vec::new(),
+            lost: Vec::new(),
+            rejecting: Vec::new(),
+            is_left_behind: false,
+            exchange,
+        }
+    }
+
     /// Returns the messages that are still waiting.
     pub fn waiting(&self) -> Vec<MessageId> {
         self.peers
@@ -71,6 +84,11 @@ pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
                 let request = handled.filter(|&(_, index): &(_, usize)| !all[index].is_reply);
                 let is_reply = is_reply(run, request.map(|(request, _)| request), message);
                 let answered = request.filter(|_| is_reply).map(|(_, index)| index);
+                if let Some(index) = answered
+                    && message.message.kind() == Kind::Nack
+                {
+                    all[index].rejecting.push(message.from);
+                }
                 let ends = |message: &Envelope<_>| {
                     if is_reply {
                         (message.to, message.from)
@@ -90,14 +108,8 @@ pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
                     .find(fits)
                     .unwrap_or(all.len());
                 if index == all.len() {
-                    all.push(Broadcast {
-                        first: message.clone(),
-                        is_reply,
-                        peers: Vec::new(),
-                        lost: Vec::new(),
-                        is_left_behind: false,
-                        exchange: answered.unwrap_or(index),
-                    });
+                    let exchange = answered.unwrap_or(index);
+                    all.push(Broadcast::new(message.clone(), is_reply, exchange));
                 }
                 places.insert(message.id.0, (index, all[index].peers.len()));
                 all[index].peers.push((peer, Some(message.id)));
