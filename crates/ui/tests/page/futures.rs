@@ -1,5 +1,6 @@
 //! Tests picking a value that can still be chosen.
 
+use paxos_sim::protocol::Mutation;
 use paxos_ui::state::{Action, ClusterAction, TimeAction};
 
 use crate::user::User;
@@ -69,9 +70,9 @@ fn the_bands_narrow_before_a_value_is_chosen() {
     assert_eq!(
         labels,
         [
-            "any value can be chosen",
-            "coffee or tea can be chosen",
-            "only tea can be chosen",
+            "possible outcome: any value",
+            "possible outcome: coffee or tea",
+            "possible outcome: only tea",
             "tea is chosen"
         ]
     );
@@ -84,5 +85,20 @@ fn quiz_mode_hides_the_answer() {
         !User::open("scenario=still-possible&predict")
             .page
             .tells_possible()
+    );
+}
+
+#[test]
+fn with_a_bug_the_band_says_why_it_has_no_values() {
+    let mut user = with_two_values();
+    user.edit(ClusterAction::SetMutation(Mutation::Amnesia.into(), true));
+    let forecast = user.page.forecast();
+    let [band] = &forecast.bands[..] else {
+        panic!("{:?}", forecast.bands);
+    };
+    let sentence = &band.label.as_ref().unwrap().sentence;
+    assert_eq!(
+        sentence,
+        "possible outcomes are not tracked with changed rules"
     );
 }

@@ -44,7 +44,7 @@ fn split_button(page: &Page, dispatch: &Dispatch) -> Html {
     let onclick = press_unless(dispatch, split, off).reform(|event: MouseEvent| {
         // A click with `detail` 0 comes from a key. The status line then offers Heal.
         if event.detail() == 0 {
-            focus_soon(".moves > button, .status > button");
+            focus_soon(".moves > button:last-child, .status > button");
         }
         focusing_stage(event)
     });

@@ -17,7 +17,7 @@ use crate::base::{decimal, hundredths, t};
 
 use super::branches::branch_menu;
 use super::painter::Painter;
-use super::scrubber::scrubber;
+use super::scrubber::scrubber_and_time;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::after_rendering;
 use crate::app::widgets::buttons::{IconButton, press, sender};
@@ -36,9 +36,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html
     html! {
         <div class="controls" role="group" aria-label={t!("Time")}>
             { calm(page, dispatch, playback_buttons) }
-            { scrubber(page, dispatch, painter) }
-            // Not a live region, because a screen reader would announce the time without pause.
-            <output class="time" ref={painter.readout.clone()} aria-label={t!("Virtual time")} aria-live="off"></output>
+            { scrubber_and_time(page, dispatch, painter) }
             { calm(page, dispatch, branch_menu) }
             { calm(page, dispatch, options) }
             if page.embed.is_some() { { undo_and_redo(page, dispatch) } }

@@ -10,7 +10,7 @@ use crate::simulation::Millis;
 use crate::view::geometry::{px, within};
 
 use super::painter::Painter;
-use crate::app::state::{Action, Dispatch, Forecast, Mark, Page, ShownMark, TimeAction};
+use crate::app::state::{Action, Dispatch, Mark, Page, ShownMark, TimeAction};
 use crate::app::widgets::buttons::{send_typed, sender};
 use crate::app::widgets::calm::throttled;
 
@@ -33,6 +33,24 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html
     })
 }
 
+/// Draws the slider and the time. The time names the slider's end too, which a fault can move.
+pub fn scrubber_and_time(page: &Page, dispatch: &Dispatch, painter: &Rc<Painter>) -> Html {
+    let painter = painter.clone();
+    throttled(page, dispatch, move |page, dispatch| {
+        let (run, end) = (page.run(), page.forecast().end);
+        let end = end.max(run.end().time);
+        let is_ahead = end > run.cursor().time && !run.cluster().is_in_hand();
+        let end = is_ahead.then(|| run.cluster().moment(end));
+        html! {
+            <>
+                { track(page, dispatch, &painter) }
+                // Not a live region, because a screen reader would announce the time without pause.
+                <output class="time" ref={painter.readout.clone()} data-end={end} aria-label={t!("Virtual time")} aria-live="off"></output>
+            </>
+        }
+    })
+}
+
 fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let forecast = page.forecast();
     let run = &*page.run();
@@ -45,11 +63,15 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
     let share = |at: Millis| 100.0 * (at.0 as f64 - start as f64) / (end.0 - start) as f64;
     let x = |at| format!("{}%", px(share(at)));
-    // In a quiz, hide the marks of future moments, which would give the answer away.
+    // Hide the marks of future moments that would give away a quiz's answer, or the outcome of the user's own run.
+    let is_spoiler = |mark: Mark, at: Millis| {
+        let is_outcome = matches!(mark, Mark::Choice | Mark::Conflict);
+        at > now && page.is_quiz_on() || at > played && is_outcome && page.is_sandbox()
+    };
     let marks = forecast
         .marks
         .iter()
-        .filter(|(_, at)| *at <= now || !page.is_quiz_on())
+        .filter(|&&(mark, at)| !is_spoiler(mark, at))
         .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
     let marks = Vec::from_iter(marks.copied());
     let stops = Vec::from_iter(marks.iter().map(|&(_, at)| at.0));
@@ -94,7 +116,7 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         <div class="track">
             <svg aria-hidden="true">
                 if branch.parent().is_some() { <line class="branched" x1={x(branch.fork().time)} x2="100%" y1="23" y2="23" /> }
-                if page.is_sandbox() && page.tells_possible() { { bands(&forecast, played, end, &share) } }
+                if page.is_sandbox() && page.tells_possible() { { bands(page, [now, played, end], &share) } }
                 { row("all-marks", MAX_MARKS_ACROSS) }{ row("few-marks", MAX_MARKS_ON_PHONE) }
             </svg>
             <input ref={painter.scrubber.clone()} class="position" type="range" aria-label={t!("Position")} aria-valuetext={says}
@@ -143,17 +165,26 @@ fn touched_share(event: &PointerEvent) -> Option<f64> {
 
 /// Draws the bands that have begun by `played`, below a slider that ends at `end`. `x` gives the position of a time, in
 /// percent.
-fn bands(forecast: &Forecast, played: Millis, end: Millis, x: &dyn Fn(Millis) -> f64) -> Html {
+fn bands(page: &Page, [now, played, end]: [Millis; 3], x: &dyn Fn(Millis) -> f64) -> Html {
+    let (forecast, run) = (page.forecast(), page.run());
+    let is_blocked = run.cluster().chosen().is_none() && run.cluster().obstacle().is_some();
     let ends = forecast.bands.iter().skip(1).map(|band| band.from);
     let bands = forecast.bands.iter().zip(ends.chain([end]));
     let bands = bands.filter_map(|(band, to)| {
-        let (from, to) = (x(band.from), x(to.min(end)));
+        let past = (to < now).then_some("past");
         let label = band.label.as_ref()?;
-        let class = classes!("band", label.class);
+        // The status line then says that nothing can be chosen now.
+        let sentence = if is_blocked && label.is_known && (band.from..=to).contains(&now) {
+            &t!("possible after a restart: {values}", values = label.values)
+        } else {
+            &label.sentence
+        };
+        let (from, to) = (x(band.from), x(to.min(end)));
+        let class = classes!("band", label.class, past);
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="27" height="15">{ text("long", &label.sentence) }{ text("short", &label.values) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="27" height="15">{ text("long", sentence) }{ text("short", &label.values) }</foreignObject> }
         })
     });
     bands.collect()

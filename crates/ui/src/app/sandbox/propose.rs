@@ -20,8 +20,8 @@ use crate::view::letters::bold_width;
 const ROOM_FOR_LABEL: f64 = 66.0;
 /// The same for a button that has only an icon.
 const ROOM_FOR_ICON: f64 = 44.0;
-/// The width that the button needs beside a name.
-const ROOM_ABOVE: f64 = 80.0;
+/// The width that the button needs beside a name or a field.
+const BUTTON_WIDTH: f64 = 80.0;
 /// The height that the button needs outside its field.
 const BUTTON_ROW: f64 = 32.0;
 
@@ -136,10 +136,15 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
             if let Some(form) = placed.cast::<HtmlElement>() {
                 set_lengths(&form, &[("left", at.x - w), ("top", at.y - h)]);
                 set_lengths(&form, &[("width", 2.0 * w), ("height", 2.0 * h)]);
-                // A button that would hang below the stage, whose bottom is at 0, stands above the field.
-                let is_low = at.y + h + BUTTON_ROW > 0.0;
-                let top = if is_low { -BUTTON_ROW } else { 2.0 * h + 6.0 };
-                set_lengths(&form, &[("--top", top)]);
+                // A button that would hang below the stage, whose bottom is at 0, stands beside the field.
+                let (left, top) = if at.y + h + BUTTON_ROW <= 0.0 {
+                    (w, 2.0 * h + 6.0)
+                } else if at.x - w >= BUTTON_WIDTH {
+                    (-BUTTON_WIDTH / 2.0, 0.0)
+                } else {
+                    (2.0 * w + BUTTON_WIDTH / 2.0, 0.0)
+                };
+                set_lengths(&form, &[("--left", left), ("--top", top)]);
             }
         }),
     );
@@ -161,7 +166,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
     let button_place = if props.area.w >= ROOM_FOR_LABEL {
         "button-beside"
     } else if props.has_free_title
-        && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= ROOM_ABOVE
+        && 2.0 * props.area.w - bold_width(&props.name, 15.0) >= BUTTON_WIDTH
     {
         "button-above"
     } else if props.area.w >= ROOM_FOR_ICON {

@@ -7,7 +7,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use paxos_scenario::possible::{self, Possible};
+use paxos_scenario::possible::{self, CannotTell, Possible};
 use paxos_view::view::diagram::strip::is_rival;
 
 use crate::Active;
@@ -126,7 +126,7 @@ pub struct ShownMark {
 pub struct Band {
     /// The time at which it starts.
     pub from: Millis,
-    /// What it says, if the values are known.
+    /// What it says, if the cluster can choose a single value.
     pub label: Option<BandLabel>,
 }
 
@@ -135,10 +135,12 @@ pub struct Band {
 pub struct BandLabel {
     /// The values in a few words.
     pub values: String,
-    /// The same with a verb, for a slider that has the room.
+    /// The same in full, for a slider that has the room.
     pub sentence: String,
     /// The CSS class that says how far they have narrowed.
     pub class: &'static str,
+    /// Whether they are known. Otherwise the words say that they are not.
+    pub is_known: bool,
 }
 
 /// Where a run ends if the user does nothing more, and its key moments.
@@ -298,18 +300,32 @@ fn bands(run: &Run) -> Vec<Band> {
                 let value = names.value_text(vote.value);
                 (std::mem::replace(&mut values, value), "decided")
             }
-            Possible::Only(_) => (t!("{values} can be chosen"), "narrowed"),
-            Possible::Any(_) => (t!("{values} can be chosen"), ""),
+            Possible::Only(_) => (t!("possible outcome: {values}"), "narrowed"),
+            Possible::Any(_) => (t!("possible outcome: {values}"), ""),
         };
         BandLabel {
             values,
             sentence,
             class,
+            is_known: true,
         }
+    };
+    let unknown = |sentence: &str| BandLabel {
+        values: t!("not tracked").into(),
+        sentence: sentence.into(),
+        class: "",
+        is_known: false,
     };
     let band = |band: possible::Band| Band {
         from: band.from,
-        label: band.answer.ok().map(label),
+        label: match band.answer {
+            Ok(answer) => Some(label(answer)),
+            Err(CannotTell::OtherProtocol | CannotTell::Incomplete) => None,
+            Err(CannotTell::ChangedRules) => Some(unknown(t!(
+                "possible outcomes are not tracked with changed rules"
+            ))),
+            Err(_) => Some(unknown(t!("possible outcomes are not tracked here"))),
+        },
     };
     possible::bands(run).into_iter().map(band).collect()
 }

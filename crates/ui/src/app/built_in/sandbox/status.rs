@@ -90,7 +90,7 @@ fn violation_sign(cluster: &Cluster) -> Option<Html> {
         .find(|(_, failure)| failure.is_some())?;
     let says = match invariant {
         Invariant::Agreement => t!("Two values are chosen"),
-        _ => t!("Invariant violated"),
+        _ => t!("No longer safe"),
     };
     Some(html! { <p class="obstacle" title={invariant.violation()}>{ says }</p> })
 }
@@ -137,6 +137,8 @@ fn sandbox_status(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         html! { <>{ outcome(page, run, &look, &advice) }{ what_can_be(page, run, dispatch) }</> }
     });
     advice.moves.extend(page.next_toward_conflict(run, &advice));
+    // The row is aligned to its end, so the first suggestion stands there, and stays put when others come and go.
+    advice.moves.reverse();
     // During playback, screen readers get the page's announcements of important events instead.
     let live = if page.time.mode.is_playing() {
         "off"
@@ -172,10 +174,9 @@ fn opening_hint(page: &Page, run: &Run) -> Option<&'static str> {
 fn what_can_be(page: &Page, run: &Run, dispatch: &Dispatch) -> Option<Html> {
     let is_open = run.cluster().chosen().is_none() && !run.is_fresh();
     let has_answer = || {
-        page.forecast()
-            .bands
-            .iter()
-            .any(|band| band.label.is_some())
+        let forecast = page.forecast();
+        let mut labels = forecast.bands.iter().filter_map(|band| band.label.as_ref());
+        labels.any(|label| label.is_known)
     };
     (is_open && page.is_sandbox() && page.tells_possible() && has_answer()).then(|| {
         let onclick = press(dispatch, Action::View(ViewAction::ShowTab(Tab::Events)));
