@@ -268,7 +268,7 @@ fn merging_hides_neither_a_late_report_nor_acting_too_early() {
         :     |     o - - o - - > - - >  Accepted(1.Q, World)
         x lost
         A process has learned a value that is not chosen
-        Broken rule: Learners believe the first vote.
+        Bug: Learners believe the first vote.
         [1] A missing rule: A learner must wait for votes from a majority. L believes the first vote it receives.
         [2] One vote: A has voted for “Hello”. The messages to B and C are lost.
         [3] L is too early: L tells its client “Hello”. But one vote of three is not a majority.
@@ -340,11 +340,11 @@ fn a_trimmed_run_keeps_what_explains_its_start() {
         B                                                              promise 1.Q
         C                                                              promise 1.Q       reject 1.P < 1.Q
         An acceptor's promise has decreased
-        Broken rule: Acceptors forget everything in a crash.
+        Bug: Acceptors forget everything in a crash.
     "#]]
     .assert_eq(&text(&part, View::Lanes));
     assert!(text(&part, View::Sequence).contains("Accept(1.P, x) (late)"));
-    assert!(export_text(&part, Format::Mermaid).contains("Broken rule"));
+    assert!(export_text(&part, Format::Mermaid).contains("Bug"));
 }
 
 #[test]

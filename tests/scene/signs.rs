@@ -55,6 +55,8 @@ fn both_quorums_of_two_chosen_values_have_a_label_with_a_spoke_to_each_member() 
             let mut label = format!("{value} chosen");
             if !Frame::new(size.0, size.1).compact() {
                 label += &format!(" in {ballot}");
+            } else if class == "chosen" {
+                label += " first";
             }
             assert_eq!(content(own(Layer::Tags, "tag")[0]), label, "{size:?}");
         }

@@ -1,6 +1,6 @@
 //! Summarizes the outcome of a run in a sentence, after any number of its events.
 
-use crate::base::i18n::{add_sentence, sentences, translate};
+use crate::base::i18n::{add_sentence, sentences};
 use crate::base::t;
 use crate::history::Run;
 use crate::protocol::{Invariant, Protocol};
@@ -115,15 +115,12 @@ impl Outcome {
         {
             add_sentence(&mut says, &t!("Slot {slot} is a gap.", slot = gap));
         }
-        // If two values are chosen, the sentence already shows the violation. Otherwise name the violated invariant.
+        // If two values are chosen, the sentence already shows the violation. Otherwise describe it.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
-            let violated = t!(
-                "Invariant violated: {invariant}.",
-                invariant = translate(invariant.name())
-            );
+            let violation = invariant.violation().into();
             says = match slots {
-                0 => sentences([says, violated]),
-                _ => sentences([violated, invariant.violation().into()]),
+                0 => sentences([says, violation]),
+                _ => violation,
             };
         }
         Standing {

@@ -65,7 +65,7 @@ fn play_starts_all_typed_values_together() {
     assert!(!user.page.shows_notes());
     assert_eq!(
         user.page.advice().why,
-        "Press Play to propose the values together."
+        "Press Play or Enter to propose the values together."
     );
     user.play();
     assert_eq!(
@@ -165,10 +165,7 @@ fn a_healed_cluster_decides_by_itself() {
     partition(&mut user, &["P", "A", "B"]);
     user.wait(15_000);
     assert_eq!(user.chosen(), None);
-    assert_eq!(
-        user.page.advice().why,
-        "No proposer can reach a quorum of running acceptors."
-    );
+    assert_eq!(user.page.advice().why, "No proposer can reach a quorum.");
     assert_eq!(follow_advice(&mut user), "Heal");
     user.settle();
     assert!(user.learned().is_some());

@@ -7,8 +7,8 @@ use paxos_scenario::history::Run;
 use paxos_scenario::scenario::{About, IDS, LIVE, Scenario, built_in, reading};
 use paxos_sim::nemesis::Nemesis;
 use paxos_sim::protocol::{AnyMutation, Invariant, Kind};
-use paxos_sim::simulation::{Command, Millis, Names, Selector};
-use paxos_ui::state::{Action, ClusterAction, Mode, TimeAction};
+use paxos_sim::simulation::{Command, Millis, Names, Roles, Selector};
+use paxos_ui::state::{Action, ClusterAction, Mode, OpenAction, TimeAction};
 use paxos_view::view::conflict::conflict;
 
 use crate::user::{FRAME, User};
@@ -279,4 +279,42 @@ fn a_caption_says_when_it_is_older_than_the_note() {
     assert!(!is_before_note(&user));
     user.act(Action::Time(TimeAction::Seek(Millis(116))));
     assert!(is_before_note(&user));
+}
+
+#[test]
+fn captions_explain_a_tie_and_a_proposer_without_a_value() {
+    let mut user = User::open("speed=1");
+    user.act(Action::Open(OpenAction::Sandbox));
+    user.add(Roles::PROPOSER);
+    user.act(Action::Time(TimeAction::Play));
+    let seen = watch(&mut user);
+    assert_eq!(
+        seen[0].0,
+        "P and Q compete in the same round, so the name breaks the tie: 1.Q is the highest ballot."
+    );
+    let tie = "rejects 1.P, because it has promised 1.Q: in a tie, Q outranks P.";
+    assert!(
+        seen.iter().any(|(text, ..)| text.ends_with(tie)),
+        "{seen:?}"
+    );
+    let retry = "P has received too few votes in 1.P, so it retries with 2.P.";
+    assert!(seen.iter().any(|(text, ..)| text == retry), "{seen:?}");
+    user.add(Roles::PROPOSER);
+    assert_eq!(caption(&user), "R joins, and waits for a value to propose.");
+}
+
+#[test]
+fn no_ballot_is_called_the_highest_if_proposers_share_it() {
+    let mut user = User::open("speed=1");
+    user.act(Action::Open(OpenAction::Sandbox));
+    user.add(Roles::PROPOSER);
+    let shared = user
+        .page
+        .scenario()
+        .setup
+        .protocol
+        .rule_named("shared-ballots");
+    user.edit(ClusterAction::SetMutation(shared.unwrap(), true));
+    user.act(Action::Time(TimeAction::Play));
+    assert!(caption(&user).contains("share ballot numbers"));
 }

@@ -164,7 +164,7 @@ fn divergence(comparison: &Comparison) -> Html {
     let says = comparison.sides.iter().zip(says).map(|(side, says)| {
         // A later event may well happen in both runs.
         let says = match side.run.recorded().get(*event) {
-            Some(next) if next.at > *at => t!("nothing happens at that moment"),
+            Some(next) if next.at > *at => t!("nothing else happens at that moment"),
             _ => says.as_deref().unwrap_or(t!("nothing more happens")),
         };
         html! { <span><b>{ with_label(&side.name, "") }</b>{ full_stop(&says) }</span> }

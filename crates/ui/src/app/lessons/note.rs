@@ -24,7 +24,7 @@ use crate::app::state::{
 use crate::app::widgets::buttons::press;
 
 /// The text before the first note of a scenario that has no summary.
-const NO_SUMMARY: &str = mark!("Press Play, or Next for the first note.");
+const NO_SUMMARY: &str = mark!("Press Next to begin.");
 /// How many of the longest captions are rendered invisibly to reserve space.
 const RESERVED: usize = 3;
 

@@ -139,7 +139,7 @@ impl Page {
                     (true, _) => t!("Paused while you choose; playback resumes afterward."),
                     (_, true) => "",
                     _ if !proposers_with_quorum(cluster).is_empty() => t!("Some links are cut."),
-                    _ => t!("No proposer can reach a quorum of running acceptors."),
+                    _ => t!("No proposer can reach a quorum."),
                 }
                 .into();
                 return advice;
@@ -164,7 +164,7 @@ impl Page {
                 let value = shorten(self.draft(id), 24);
                 return t!("Press Play to propose “{value}”.");
             }
-            _ => return t!("Press Play to propose the values together.").into(),
+            _ => return t!("Press Play or Enter to propose the values together.").into(),
         }
         // Blame held messages, except in manual delivery (`is_in_hand`), where every message is held.
         if cluster.held().next().is_some() && !cluster.is_in_hand() {

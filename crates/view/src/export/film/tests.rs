@@ -354,7 +354,7 @@ fn last_frame_shows_a_violation_in_red_and_in_text() {
         for once in [
             "members rival\"",
             ">highest reported to 1.Q, ignored<",
-            ">Broken rule: Proposers insist",
+            ">Bug: Proposers insist",
         ] {
             assert_eq!(last.matches(once).count(), 1, "{once}");
         }

@@ -5,6 +5,7 @@
 //! the center and outline of each process. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use crate::base::{ProcessId, Vote, t};
+use crate::protocol::Invariant;
 use crate::simulation::Names;
 use crate::view::area::Area;
 use crate::view::frame::Frame;
@@ -161,6 +162,12 @@ pub(crate) fn label(names: &Names, quorum: &PartialQuorum, frame: Frame) -> Stri
     }
     // On a phone, two labels must fit side by side.
     if frame.compact() {
+        // The voters of the first of two values may have voted again since.
+        let cluster = names.cluster();
+        let is_first = cluster.chosen().map(|vote| vote.value) == quorum.value;
+        if is_first && cluster.failure(Invariant::Agreement).is_some() {
+            return t!("{value} chosen first");
+        }
         return t!("{value} chosen");
     }
     let ballot = names.ballot_text(quorum.ballot);
@@ -317,9 +324,11 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
     match (quorum.kind, quorum.missing()) {
         (QuorumKind::Promise, 0) => t!("{ballot}: quorum of promises"),
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
-        // The label stands beside the acceptors, so it names the proposer that waits.
-        (QuorumKind::Promise, count) => t!(
-            "{name} awaits {count} promise" | "{name} awaits {count} promises",
+        // The label stands beside the acceptors that have promised, so it counts them, and names their proposer.
+        (QuorumKind::Promise, _) => t!(
+            "{have} of {need} promises for {name}",
+            have = quorum.have,
+            need = quorum.need,
             name = names.name(quorum.ballot.proposer)
         ),
         (QuorumKind::Vote, _) if is_stuck(names, quorum) => t!("{ballot} cannot win"),

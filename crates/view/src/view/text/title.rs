@@ -65,7 +65,7 @@ pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, Strin
     let count = labels.len();
     let heading = match are_variants {
         true => t!("Safe variant" | "Safe variants"),
-        false => t!("Broken rule" | "Broken rules"),
+        false => t!("Bug" | "Bugs"),
     };
     (count > 0).then(|| (heading, labels.join("; ")))
 }

@@ -1,7 +1,7 @@
 //! The sandbox's caption: one short sentence about the latest *turning point*, which is an event that changes the course
 //! of a run. The caption depends only on the events before the cursor.
 
-use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Value, Vote, tp};
+use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, Roles, Value, Vote, tp};
 use crate::history::{Events, Run, is_fault};
 use crate::protocol::{Invariant, Kind, Unfinished};
 use crate::simulation::{Cluster, Envelope, Fact, Millis, Names};
@@ -193,6 +193,7 @@ impl Caption<'_> {
 
     fn of_fact(&self, fact: &Fact) -> Option<Phrase> {
         let names = self.names;
+        let is_proposer = |id| names.cluster().roles(id) == Roles::PROPOSER;
         Some(match *fact {
             Fact::Step { process, ref step } => self.of_turn(process, turn(names, process, step)?),
             Fact::Violated { invariant } => self.violation(invariant),
@@ -231,6 +232,17 @@ impl Caption<'_> {
                 ref stored,
                 ..
             } if stored.is_unharmed() => self.crash(process),
+            Fact::Joined { process } if is_proposer(process) => tp!(
+                "{me} joins, and waits for a value to propose.",
+                me = names.process(process)
+            ),
+            Fact::Restarted {
+                process,
+                ref stored,
+            } if stored.is_unharmed() && is_proposer(process) => tp!(
+                "{me} restarts without its value, because a proposer stores only its round.",
+                me = names.process(process)
+            ),
             Fact::Partitioned { .. } => self.reach(tp!("The network splits")),
             Fact::Healed { link: None } => self.reach(tp!("The network heals")),
             Fact::Cut { .. } | Fact::Healed { .. } => self.reach(names.fact(fact)),
@@ -267,6 +279,17 @@ impl Caption<'_> {
                 "{me} takes over, and fills the gap in slot {slot} with {value}.",
                 value = names.value(value)
             ),
+            Turn::Rejects(ballot, promised)
+                if ballot.round == promised.round && ballot != promised =>
+            {
+                tp!(
+                    "{me} rejects {ballot}, because it has promised {promised}: in a tie, {winner} outranks {loser}.",
+                    winner = names.process(promised.proposer),
+                    loser = names.process(ballot.proposer),
+                    ballot = names.ballot(ballot),
+                    promised = names.ballot(promised)
+                )
+            }
             Turn::Rejects(ballot, promised) => tp!(
                 "{me} rejects {ballot}, because it has promised the higher ballot {promised}.",
                 ballot = names.ballot(ballot),
@@ -291,29 +314,73 @@ impl Caption<'_> {
             } if id == process => Some(left),
             _ => None,
         });
-        let together = turns(names, &self.events, self.index).take_while(|(at, ..)| *at == now);
-        let rivals = together.filter(|(.., turn)| matches!(turn, Turn::Starts(..)));
-        let all: ProcessSet = rivals.map(|(_, id, _)| id).chain([process]).collect();
+        if timeout.is_none()
+            && let Some(sentence) = self.competition(process, started)
+        {
+            return sentence;
+        }
         match (timeout, value.map(|value| names.value(value))) {
             (_, Some(value)) if started.is_none() => {
                 tp!("{me} asks the acceptors to vote for {value}.")
             }
+            (Some(Unfinished::Ballot(old)), _) if self.was_preparing(process) => tp!(
+                "{me} has received too few promises in {old}, so it retries with {ballot}.",
+                old = names.ballot(old)
+            ),
             (Some(Unfinished::Ballot(old)), _) => tp!(
-                "{me} has received too few promises or votes in {old}, so it retries with {ballot}.",
+                "{me} has received too few votes in {old}, so it retries with {ballot}.",
                 old = names.ballot(old)
             ),
             (Some(Unfinished::Leader), _) => {
                 tp!("{me} has heard from no leader, so it starts an election with ballot {ballot}.")
             }
-            _ if (2..=MAX_LISTED).contains(&all.len()) => tp!(
-                "{proposers} start ballots at the same time, and compete for promises.",
-                proposers = names.list(&all)
-            ),
             (_, Some(value)) if !names.setup().protocol.has_log() => {
                 tp!("{me} starts ballot {ballot}: it needs promises to propose {value}.")
             }
             _ => tp!("{me} starts ballot {ballot}: it needs promises to become the leader."),
         }
+    }
+
+    /// Says whose ballot is the highest, if other proposers have started theirs in the same millisecond.
+    fn competition(&self, process: ProcessId, started: Ballot) -> Option<Phrase> {
+        let (names, now) = (self.names, self.events[self.index].at);
+        let (mut all, mut highest) = (ProcessSet::from_iter([process]), started);
+        let (mut is_shared, mut is_one_round) = (false, true);
+        for (_, rival, turn) in
+            turns(names, &self.events, self.index).take_while(|(at, ..)| *at == now)
+        {
+            if let Turn::Starts(ballot, _) = turn {
+                all.insert(rival);
+                is_shared |= ballot == started;
+                is_one_round &= ballot.round == started.round;
+                highest = highest.max(ballot);
+            }
+        }
+        if started.is_none() || !(2..=MAX_LISTED).contains(&all.len()) {
+            return None;
+        }
+        let (proposers, highest) = (names.list(&all), names.ballot(highest));
+        Some(if is_shared {
+            tp!("{proposers} compete for promises, and share ballot numbers.")
+        } else if is_one_round {
+            tp!(
+                "{proposers} compete in the same round, so the name breaks the tie: {highest} is the highest ballot."
+            )
+        } else {
+            tp!("{proposers} compete for promises, and {highest} is the highest ballot.")
+        })
+    }
+
+    /// Returns whether a proposer's previous ballot ended in phase 1.
+    fn was_preparing(&self, process: ProcessId) -> bool {
+        for (_, id, turn) in turns(self.names, &self.events, self.index) {
+            match turn {
+                _ if id != process => {}
+                Turn::Rejects(..) | Turn::Learns(_) => {}
+                turn => return matches!(turn, Turn::Starts(..)),
+            }
+        }
+        true
     }
 
     fn adoption(&self, process: ProcessId, adoption: Adoption, proposed: Value) -> Phrase {

@@ -24,7 +24,7 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
     });
     let flaw = disjoint_quorums(quorums, setup);
     let sound = if has_ballots {
-        t!("✓ Every phase 1 quorum intersects every phase 2 quorum.")
+        t!("✓ Every quorum of promises overlaps every quorum of votes.")
     } else {
         t!("✓ Any two quorums have an acceptor in common.")
     };

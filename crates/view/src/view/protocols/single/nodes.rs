@@ -111,10 +111,7 @@ fn activity(names: &Names, process: &Process) -> Vec<Phrase> {
     let mut texts = match (refusals(process).map(ProcessSet::len), phase) {
         (Some(count), _) => {
             let nacks = t!("{count} Nack" | "{count} Nacks");
-            vec![
-                tp!("{label}: {text}", label = ballot, text = nacks),
-                phrase![nacks],
-            ]
+            vec![tp!("{label}: {text}", label = ballot, text = nacks)]
         }
         (_, Phase::Preparing { .. }) => vec![tp!("a proposer’s phase" @ "prepare {ballot}")],
         (_, Phase::Accepting { .. }) => vec![tp!("a proposer’s phase" @ "accept {ballot}")],
@@ -128,6 +125,10 @@ fn activity(names: &Names, process: &Process) -> Vec<Phrase> {
 /// with its last letters if another proposer's name begins the same way.
 pub fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
+    let whole = phrase![names.ballot(ballot)];
+    if name.chars().count() <= 2 {
+        return vec![whole];
+    }
     let brief = |letters| {
         let start = String::from_iter(name.chars().take(letters));
         let mut all = names.setup().processes.iter();
@@ -144,11 +145,7 @@ pub fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
             names.ballot_with(ballot, &abbreviate)
         )]
     };
-    let mut texts = vec![
-        phrase![names.ballot(ballot)],
-        brief(3),
-        brief(if name.chars().count() > 2 { 1 } else { 2 }),
-    ];
+    let mut texts = vec![whole, brief(3), brief(1)];
     texts.dedup();
     texts
 }
@@ -161,10 +158,10 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
         Some(Phase::Accepting { value, .. } | Phase::Done { value, .. }) => Some(*value),
         _ => None,
     };
-    let name = if proposed.is_some() {
-        t!("proposes")
-    } else {
-        t!("wants")
+    let name = match phase(process) {
+        Some(Phase::Accepting { .. }) => t!("proposes"),
+        Some(Phase::Done { .. }) => t!("chosen"),
+        _ => t!("wants"),
     };
     let displaced = own.filter(|own| proposed.is_some_and(|value| value != *own));
     let tint = displaced.map_or(Tint::Own, |_| Tint::GivesWay);
