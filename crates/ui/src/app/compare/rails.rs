@@ -16,8 +16,9 @@ use crate::base::{ProcessId, t};
 use crate::compare::{Comparison, Side};
 use crate::diagram::lanes::Lanes;
 use crate::diagram::strip::{self, Labels, Strip, lane_name, lane_path};
-use crate::diagram::{Diagram, Stroke};
-use crate::simulation::Names;
+use crate::diagram::{Diagram, Mark, Sign, Stroke};
+use crate::history::Run;
+use crate::simulation::{Fact, LossReason, Names};
 use crate::view::element::Element;
 use crate::view::geometry::{Point, Way, px};
 use crate::view::letters::width;
@@ -185,10 +186,13 @@ impl Part<'_> {
                     .ends(self.side, &self.order.place(stroke), self.same, known);
             (stroke, Way { start, end })
         });
-        let marks = self.diagram.all_marks().iter();
-        let marks = marks
-            .filter(|mark| events.contains(&mark.event))
-            .take(MAX_MARKS);
+        let mut marks = self.diagram.all_marks().to_vec();
+        if !self.has_lanes {
+            marks.extend(drops(run));
+            marks.sort_by_cached_key(|mark| mark.event as u64);
+        }
+        marks.retain(|mark| events.contains(&mark.event));
+        marks.truncate(MAX_MARKS);
         let strip = Strip::new(
             Names::new(setup, run.cluster()).knowing(run.values()),
             self.order,
@@ -203,7 +207,7 @@ impl Part<'_> {
                 .iter()
                 .copied()
                 .filter(|it| events.contains(&it.sent)),
-            &mut marks.map(|&mark| (mark, &recorded[mark.event].fact)),
+            &mut marks.iter().map(|&mark| (mark, &recorded[mark.event].fact)),
         );
         if !self.has_lanes {
             return strip.storyline();
@@ -223,4 +227,24 @@ impl Part<'_> {
             strip.marks(),
         ])
     }
+}
+
+/// Returns a mark for each message that was dropped on purpose. A storyline has no strokes that would show it.
+fn drops(run: &Run) -> Vec<Mark> {
+    let mut marks = Vec::new();
+    for (event, recorded) in run.recorded().iter().enumerate() {
+        if let Fact::Lost {
+            why: LossReason::ByHand,
+            ..
+        } = recorded.fact
+        {
+            marks.push(Mark {
+                at: recorded.at.0,
+                process: None,
+                sign: Sign::Crash,
+                event,
+            });
+        }
+    }
+    marks
 }

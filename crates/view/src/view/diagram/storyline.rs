@@ -130,6 +130,7 @@ impl<'a, P: Described> Strip<'a, P> {
             Fact::Restarted { process, .. } => {
                 Some(("restart", t!("{name} restarts", name = name(process))))
             }
+            Fact::Lost { .. } => Some(("wrong", t!("message dropped").into())),
             Fact::Violated { .. } => Some(("wrong", self.brief_outcome(fact)?)),
             _ => self.outcome(fact),
         }
