@@ -205,3 +205,12 @@ fn a_broadcast_tells_a_rejected_message_from_an_answered_one() {
     let own = all.iter().find(|row| row.first.from == user.id("S1"));
     assert_eq!(own.unwrap().rejecting, [user.id("S3")]);
 }
+
+#[test]
+fn nothing_is_left_behind_while_the_list_has_room() {
+    let mut user = open_servers_for_manual_delivery();
+    start(&mut user, "S1", None);
+    deliver(&mut user, "S1", Kind::Prepare, &["S1", "S2", "S3"]);
+    deliver(&mut user, "S1", Kind::Accept, &["S1"]);
+    assert_eq!(left_behind(&user.run()), []);
+}

@@ -12,6 +12,9 @@ use crate::view::description::Described;
 use super::acts::describe;
 use super::events::{changed_nothing, has_row};
 
+/// Up to this many broadcasts fit in the list, so none is left behind.
+const MAX_WITHOUT_FOLDING: usize = 3;
+
 /// The copies of one request, or the replies of one kind that they caused for one receiver.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Broadcast<M> {
@@ -134,6 +137,9 @@ pub fn broadcasts<P: Described>(run: &Run<P>) -> Vec<Broadcast<P::Message>> {
     }
     mark_left_behind::<P>(&mut all, latest_exchange);
     all.retain(|broadcast| !broadcast.waiting().is_empty());
+    if all.len() <= MAX_WITHOUT_FOLDING {
+        all.iter_mut().for_each(|it| it.is_left_behind = false);
+    }
     all
 }
 
