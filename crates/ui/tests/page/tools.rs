@@ -534,3 +534,12 @@ fn a_message_on_a_cut_link_stops_at_the_partition() {
         assert_eq!(scene.is_on_wall(&Area { at, w, h }), is_cut, "{flight:?}");
     }
 }
+
+#[test]
+fn a_restart_is_suggested_after_the_choice_too() {
+    let mut user = duel();
+    user.play();
+    user.crash("A");
+    user.crash("B");
+    assert_eq!(user.page.advice().moves[0].0, "Bring A back");
+}

@@ -22,6 +22,8 @@ const MAX_MARKS_ON_PHONE: u64 = 7;
 const MARK_WIDTH: f64 = 15.0;
 /// The slider snaps to a mark from this fraction of its length away.
 const SNAPS_ACROSS: u64 = 80;
+/// The share of a short slider that a band needs for a word, in percent.
+const MIN_BAND_PERCENT: f64 = 22.0;
 /// The width of the slider's thumb in pixels, as in `transport.css`.
 const THUMB_WIDTH: f64 = 16.0;
 
@@ -63,10 +65,9 @@ fn track(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
     let share = |at: Millis| 100.0 * (at.0 as f64 - start as f64) / (end.0 - start) as f64;
     let x = |at| format!("{}%", px(share(at)));
-    // Hide the marks of future moments that would give away a quiz's answer, or the outcome of the user's own run.
+    // Hide the marks of future moments that would give away a quiz's answer, or the choice in the user's own run.
     let is_spoiler = |mark: Mark, at: Millis| {
-        let is_outcome = matches!(mark, Mark::Choice | Mark::Conflict);
-        at > now && page.is_quiz_on() || at > played && is_outcome && page.is_sandbox()
+        at > now && page.is_quiz_on() || at > played && mark == Mark::Choice && page.is_sandbox()
     };
     let marks = forecast
         .marks
@@ -170,8 +171,13 @@ fn bands(page: &Page, [now, played, end]: [Millis; 3], x: &dyn Fn(Millis) -> f64
     let is_blocked = run.cluster().chosen().is_none() && run.cluster().obstacle().is_some();
     let ends = forecast.bands.iter().skip(1).map(|band| band.from);
     let bands = forecast.bands.iter().zip(ends.chain([end]));
+    // If the current band has no room for its words, those of an earlier one would be taken for them.
+    let mut later = bands.clone().skip_while(|&(_, to)| to < now);
+    let is_cramped = later
+        .next()
+        .is_some_and(|(band, to)| x(to) - x(band.from) < MIN_BAND_PERCENT);
     let bands = bands.filter_map(|(band, to)| {
-        let past = (to < now).then_some("past");
+        let silent = (is_cramped && to < now).then_some("silent");
         let label = band.label.as_ref()?;
         // The status line then says that nothing can be chosen now.
         let sentence = if is_blocked && label.is_known && (band.from..=to).contains(&now) {
@@ -180,7 +186,7 @@ fn bands(page: &Page, [now, played, end]: [Millis; 3], x: &dyn Fn(Millis) -> f64
             &label.sentence
         };
         let (from, to) = (x(band.from), x(to.min(end)));
-        let class = classes!("band", label.class, past);
+        let class = classes!("band", label.class, silent);
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {

@@ -102,6 +102,8 @@ impl Page {
                     advice.offer(cluster, t!("Add {name}", name = names.name(id)), add);
                 }
                 self.offer_restarts(cluster, names, &mut advice);
+            } else if advice.obstacle.is_some() && self.explains_play() {
+                self.offer_restarts(cluster, names, &mut advice);
             } else if let Some(value) = cluster.proposed_values().last()
                 && self.is_at_rest()
             {

@@ -326,7 +326,7 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
         // The label stands beside the acceptors that have promised, so it counts them, and names their proposer.
         (QuorumKind::Promise, _) => t!(
-            "{have} of {need} promises for {name}",
+            "{have} promised {name}, {need} needed",
             have = quorum.have,
             need = quorum.need,
             name = names.name(quorum.ballot.proposer)

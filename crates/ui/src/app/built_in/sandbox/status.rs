@@ -201,7 +201,7 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
     }
     let effect = match (cluster.chosen(), obstacle) {
         (Some(_), _) if is_log => t!("No further slot can be chosen"),
-        (Some(_), _) => t!("No further ballot can succeed"),
+        (Some(_), _) => t!("No ballot can succeed now"),
         (None, Obstacle::SplitVote { .. }) => t!("Nothing can ever be chosen"),
         (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => {
             t!("Nothing can be chosen now")
