@@ -177,20 +177,21 @@ fn bands(page: &Page, [now, played, end]: [Millis; 3], x: &dyn Fn(Millis) -> f64
         .next()
         .is_some_and(|(band, to)| x(to) - x(band.from) < MIN_BAND_PERCENT);
     let bands = bands.filter_map(|(band, to)| {
-        let silent = (is_cramped && to < now).then_some("silent");
         let label = band.label.as_ref()?;
-        // The status line then says that nothing can be chosen now.
-        let sentence = if is_blocked && label.is_known && (band.from..=to).contains(&now) {
-            &t!("possible after a restart: {values}", values = label.values)
-        } else {
-            &label.sentence
-        };
+        let (mut long, mut short) = (label.sentence.clone(), label.values.clone());
+        if is_cramped && to < now {
+            long = t!("earlier: {values}", values = label.values);
+            short.clone_from(&long);
+        } else if is_blocked && label.is_known && (band.from..=to).contains(&now) {
+            // The status line then says that nothing can be chosen now.
+            long = t!("possible after a restart: {values}", values = label.values);
+        }
         let (from, to) = (x(band.from), x(to.min(end)));
-        let class = classes!("band", label.class, silent);
+        let class = classes!("band", label.class);
         let text = |class: &'static str, text: &str| html! { <span xmlns="http://www.w3.org/1999/xhtml" {class}>{ text }</span> };
         let percent = |share| format!("{}%", px(share));
         (from < to && band.from <= played).then(|| {
-            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="27" height="15">{ text("long", sentence) }{ text("short", &label.values) }</foreignObject> }
+            html! { <foreignObject {class} x={percent(from)} width={percent(to - from)} y="27" height="15">{ text("long", &long) }{ text("short", &short) }</foreignObject> }
         })
     });
     bands.collect()

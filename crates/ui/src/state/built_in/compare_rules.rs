@@ -54,11 +54,11 @@ impl Comparing for Page {
         });
         let mut notice = vec![why.as_str()];
         if self.run().branches().len() > 1 {
-            notice.push(t!("The change applies to all branches."));
+            notice.push(t!("This applies to all branches."));
         }
         if let Some(time) = before_effect {
             self.reduce_time(TimeAction::Seek(time));
-            notice.push(t!("The run rewinds to where it matters."));
+            notice.push(t!("The run rewinds."));
         }
         self.notify_of_new_run(&notice);
     }

@@ -326,8 +326,9 @@ fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
         (QuorumKind::Vote, 0) => t!("{ballot}: quorum of votes"),
         // The label stands beside the acceptors that have promised, so it counts them, and names their proposer.
         (QuorumKind::Promise, _) => t!(
-            "{have} promised {name}, {need} needed",
-            have = quorum.have,
+            "{count} promise for {name}, {need} needed"
+                | "{count} promises for {name}, {need} needed",
+            count = quorum.have,
             need = quorum.need,
             name = names.name(quorum.ballot.proposer)
         ),
