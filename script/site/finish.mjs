@@ -14,6 +14,7 @@ import { compileCatalogs } from './locales.mjs';
 import { lowerStyles } from './lower.mjs';
 import { buildNodePackage } from './node.mjs';
 import { writePages } from './pages.mjs';
+import { clearPanicColumns } from './panic-columns.mjs';
 import { renderQuestions } from './questions/page.mjs';
 import { buildScripts } from './scripts.mjs';
 import { MODULES } from './tools.mjs';
@@ -42,7 +43,10 @@ if (process.env.TRUNK_PROFILE === 'release') {
   // The engine is already optimized, but it too compresses better with similar functions together.
   optimize('quickjs.wasm', '--quiet --enable-bulk-memory --enable-nontrapping-float-to-int');
   // Writing a module and reading it again exposes more to simplify, which saves about 0.2%.
-  for (const name of globSync('playground{-*,_embed}_bg.wasm', { cwd: folder })) optimize(name, CLEANUP);
+  for (const name of globSync('playground{-*,_embed}_bg.wasm', { cwd: folder })) {
+    optimize(name, CLEANUP);
+    clearPanicColumns(join(folder, name));
+  }
 }
 shortenImports();
 const tags = compileCatalogs();
