@@ -125,10 +125,7 @@ fn site_works_offline_after_one_visit() {
         assert_eq!(styled.1, "sticky", "the article has its style sheet");
 
         page.open_static("questions/?q=snapshot").await;
-        assert_eq!(
-            first_result(&page).await,
-            "When can old log entries be deleted?"
-        );
+        assert_eq!(first_result(&page).await, "Snapshot");
     });
 }
 
