@@ -228,7 +228,8 @@ fn headline_figures_are_those_of_the_benchmarks() {
         cell.trim_end_matches(" bytes").parse().unwrap()
     };
     let seconds = |row| number(row, "seconds");
-    let p95 = |row| number(row, "p95, ms");
+    // Several runs give a range.
+    let p95 = |row| benchmark(row, "p95, ms");
     let download = |row| number(row, "gzip -9") / 1000.0;
     let figure = |row| number(row, "measured") / 1000.0;
     let claims = [
@@ -239,15 +240,15 @@ fn headline_figures_are_those_of_the_benchmarks() {
             seconds("agreement: 8,220,065 states, depth 33"),
         ),
         format!(
-            "{:.1} ms for a duel with five",
+            "{} ms for a duel with five",
             p95("a duel of 2 with 5 acceptors")
         ),
         format!(
-            "{:.1} ms for the live cluster",
+            "{} ms for the live cluster",
             p95("the live cluster in minute 1")
         ),
-        format!("{:.1} ms with 101 processes", p95("101 processes")),
-        format!("{:.1} ms with nine servers", p95("12 processes")),
+        format!("{} ms with 101 processes", p95("101 processes")),
+        format!("{} ms with nine servers", p95("12 processes")),
         format!(
             "after {:.1} s; interactive after {:.1} s",
             number("a link to a lesson", "lesson shown, ms") / 1000.0,
