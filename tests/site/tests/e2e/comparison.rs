@@ -318,3 +318,26 @@ fn escape_closes_the_comparison_while_the_rule_list_has_the_focus() {
         wait_for_single_run(&page).await;
     });
 }
+
+#[test]
+fn a_run_without_processes_can_be_on_either_side() {
+    browser_test(async |page| {
+        page.open("?speed=50").await;
+        page.play_until_learned("Hello").await;
+        page.select_process("A").await;
+        page.click_button("Crash A").await;
+        page.click_button("Scenarios: Hello").await;
+        page.click_button("Blank canvas").await;
+        page.show_tab("Diagram").await;
+        page.click_button("Compare with another branch or run")
+            .await;
+        wait_for_comparison(&page).await;
+        let mut swapped = sides(&page).await;
+        swapped.reverse();
+        page.click_button("Swap sides").await;
+        page.wait_until("the sides are swapped", async |page| {
+            sides(page).await == swapped
+        })
+        .await;
+    });
+}

@@ -70,9 +70,12 @@ fn fork(comparison: &Comparison, rails: &Rails, order: &Lanes) -> Html {
         return Html::default();
     };
     let trunk = &rails.trunk;
+    // The trunk has no lane for a process that only the right run has.
+    let left = &comparison.sides[0].run.scenario().setup;
+    let process = left.ids().find(|&id| Some(id) == parting.process);
     let at = Point {
         x: trunk.right,
-        y: trunk.y(parting.process.map_or(0.0, |id| order.y(id))),
+        y: trunk.y(process.map_or(0.0, |id| order.y(id))),
     };
     let label = t!("runs diverge");
     // If the trunk is too short for the label to end at the fork, start the label at the trunk's left edge. 13 is its
